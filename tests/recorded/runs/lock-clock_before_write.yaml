@@ -24,23 +24,23 @@ Checked:
       - plan: &23 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item a150968ac2c84e1eb83\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a150968ac2c84e1eb83c578de22fb032', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 226c75c223c0410e978\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "226c75c223c0410e978b108c24b4fa16", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &24 {slot: A, statement: &2 {Sql: [[SELECT stock FROM items WHERE id = $1, ["1"]]]}, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &5 {Rows: {columns: [stock], first: ["1"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &25 {slot: A, statement: &6 {Sql: [[UPDATE items SET stock = $1 WHERE id = $2, ["0", "1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &26 {slot: A, statement: &7 {Sql: [[INSERT INTO orders (item) VALUES ($1), ["1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &27 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item a150968ac2c84e1eb83\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'a150968ac2c84e1eb83c578de22fb032'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 6bed68a5adb64ae38b0\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6bed68a5adb64ae38b0872c5499284b0", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 226c75c223c0410e978\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "226c75c223c0410e978b108c24b4fa16"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 49af3b101462499ea8a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "49af3b101462499ea8a785dd708128d2", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &28 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: &8 {Rows: {columns: [stock], first: ["0"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &29 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 6bed68a5adb64ae38b0\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "6bed68a5adb64ae38b0872c5499284b0"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 49af3b101462499ea8a\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "49af3b101462499ea8a785dd708128d2"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: &30 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
         trace: &31
         - &35 [{id: &13 {actor: A, label: 2982580327, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
         - &36 [{id: &14 {actor: A, label: 3463327077, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &63 [{id: &34 {actor: A, label: 3930722962, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - &64 [{id: &37 {actor: A, label: 2716631783, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - &75 [{id: &15 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
+        - &60 [{id: &34 {actor: A, label: 3930722962, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - &61 [{id: &37 {actor: A, label: 2716631783, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - &62 [{id: &15 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
         - [{id: &16 {actor: A, label: 3734284756, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 5]
         - [{id: &9 {actor: B, label: 2982580327, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
         - [{id: &10 {actor: B, label: 3463327077, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 7]
@@ -51,7 +51,7 @@ Checked:
         endings: &33 {A: &18 {has_succeeded: true, exit: {Code: 0}, stdout: sold, stderr: ""}, B: &17 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 410\n"}}
         logs: {}
         state:
-          clock: {start: 1798795026.7335467, length: 0.43056607246398926}
+          clock: {start: 1798831440.2204862, length: 0.3975489139556885}
           changes:
           - &19
             table: &3 {name: items, columns: [&4 {name: id, is_key: true, data_type: "", is_generated: false}, {name: stock, is_key: false, data_type: "", is_generated: false}, {name: fence, is_key: false, data_type: "", is_generated: false}], quoted: public.items, is_view: false}
@@ -66,22 +66,22 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &22 [14893, 19102, 23738, 24758, 34129, 35579, 35685, 35849, 36437, 37029, 38403, 39741, 39827, 40065, 40343, 40655, 41647, 42175, 43133, 43793, 45435, 45443]
+          ports: &22 [13387, 14673, 25114, 28403, 33267, 35249, 35457, 38337, 39155, 40461, 40575, 40831, 42835, 43183, 43453, 43885, 44569, 45813, 46011, 46131, 46219, 46333]
           delay_queues: []
           has_unread_keys: false
       - plan: {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 96d10bb322494d04b38\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "96d10bb322494d04b386d8273af43fba", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 9d6380e3116349fb8d0\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "9d6380e3116349fb8d0a63819b11e7f7", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *6, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *7, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 96d10bb322494d04b38\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "96d10bb322494d04b386d8273af43fba"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 827d6c04cc944e89be2\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "827d6c04cc944e89be2077750baa3185", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 9d6380e3116349fb8d0\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "9d6380e3116349fb8d0a63819b11e7f7"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 931ba663f421489db12\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "931ba663f421489db12adf4ebe4b3195", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *2, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *8, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 827d6c04cc944e89be2\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "827d6c04cc944e89be2077750baa3185"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 931ba663f421489db12\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "931ba663f421489db12adf4ebe4b3195"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: A}]
         trace:
         - [{id: *9, position: 0, pauses_before: 0, is_uncontended: false}, 0]
@@ -99,7 +99,7 @@ Checked:
         endings: &57 {A: *17, B: *18}
         logs: {}
         state:
-          clock: {start: 1798795027.2290337, length: 0.5960299968719482}
+          clock: {start: 1798831440.6696749, length: 0.3214750289916992}
           changes:
           - *19
           - *20
@@ -114,16 +114,16 @@ Checked:
       - plan: *23
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 72671ab155974677aaa\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "72671ab155974677aaa624873b8790e5", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 0afb486276484966b41\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "0afb486276484966b4110cd2c45ea090", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *24
         - *25
         - *26
         - *27
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 72671ab155974677aaa\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "72671ab155974677aaa624873b8790e5"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 538104122a3041f482e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "538104122a3041f482e7f79212ba72bf", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 0afb486276484966b41\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "0afb486276484966b4110cd2c45ea090"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 8cb7dca36415454db8e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8cb7dca36415454db8e18d1343ec4264", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *28
         - *29
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 538104122a3041f482e\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "538104122a3041f482e7f79212ba72bf"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 8cb7dca36415454db8e\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "8cb7dca36415454db8e18d1343ec4264"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: *30
         trace: *31
         reached: 0
@@ -131,7 +131,7 @@ Checked:
         endings: *33
         logs: {}
         state:
-          clock: {start: 1798795027.8963377, length: 0.4127962589263916}
+          clock: {start: 1798831441.0246177, length: 0.22011733055114746}
           changes:
           - *19
           - *20
@@ -147,18 +147,18 @@ Checked:
       entries:
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*34], swaps_workers: false}
+            plan: &76 {order: [A, B], pauses: [*34], swaps_workers: false}
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 420982c11a1d4dbbbfb\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "420982c11a1d4dbbbfb9c393a7394dfb", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 8c90be77c4c4491f8f6\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8c90be77c4c4491f8f6fc5a361933620", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *24
             - *25
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 2e0945bdd1fe40c9aac\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "2e0945bdd1fe40c9aacdaa4f9a25d753", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item de87fb3604fc4092972\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'de87fb3604fc4092972cb1e1db8bee16', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
             - *26
             - *27
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 420982c11a1d4dbbbfb\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "420982c11a1d4dbbbfb9c393a7394dfb"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}]
-            trace:
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 8c90be77c4c4491f8f6\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "8c90be77c4c4491f8f6fc5a361933620"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            events: &77 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}]
+            trace: &78
             - *35
             - *36
             - [&42 {id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 3]
@@ -171,7 +171,7 @@ Checked:
             endings: &48 {A: *18, B: {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
             logs: {}
             state:
-              clock: {start: 1798795028.3631825, length: 0.5051982402801514}
+              clock: {start: 1798831441.2961614, length: 0.302445650100708}
               changes:
               - *19
               - *20
@@ -199,16 +199,16 @@ Checked:
             plan: *23
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 702fa03918ff493d899\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "702fa03918ff493d8992b380daf0ed05", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 8c19020018404e3b8d2\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8c19020018404e3b8d2ea975863b6098", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *24
             - *25
             - *26
             - *27
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 702fa03918ff493d899\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "702fa03918ff493d8992b380daf0ed05"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item c9b05aa6a7eb4ea8a8d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c9b05aa6a7eb4ea8a8d2e723a4d1b2cf', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 8c19020018404e3b8d2\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "8c19020018404e3b8d2ea975863b6098"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 23ebfb12f91d42c89f0\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "23ebfb12f91d42c89f0b1d49273adc51", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *28
             - *29
-            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c9b05aa6a7eb4ea8a8d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c9b05aa6a7eb4ea8a8d2e723a4d1b2cf'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 23ebfb12f91d42c89f0\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "23ebfb12f91d42c89f0b1d49273adc51"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             events: *30
             trace: *31
             reached: 0
@@ -216,11 +216,11 @@ Checked:
             endings: *33
             logs: {}
             state:
-              clock: {start: 1798795035.7356503, length: 0.6181814670562744}
+              clock: {start: 1798831445.1826682, length: 0.4018518924713135}
               changes:
               - *19
               - *20
-              - {table: *21, row: ["15", "1"], count: 1}
+              - {table: *21, row: ["16", "1"], count: 1}
               calls: []
               violation: null
               keys: []
@@ -233,6 +233,7 @@ Checked:
           holder: A
           keys: [[0, !bytes 'shop:item']]
           are_known: false
+          denied: [0]
           runs:
           - trial: {plan: *23, conditions: &40 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false}, is_replay: false}
             run:
@@ -240,16 +241,16 @@ Checked:
                 plan: *23
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 1b7636a80979455c9b5\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1b7636a80979455c9b541b770e0f5509", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 32944b92bfa6435b9df\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "32944b92bfa6435b9df1eedd332de054", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *24
                 - *25
                 - *26
                 - *27
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 1b7636a80979455c9b5\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "1b7636a80979455c9b541b770e0f5509"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 61b6fcf603dc496a9d5\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "61b6fcf603dc496a9d5a7006b47c5322", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 32944b92bfa6435b9df\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "32944b92bfa6435b9df1eedd332de054"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 843ea535ebe945d7adf\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "843ea535ebe945d7adfeee3a66d524da", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *28
                 - *29
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 61b6fcf603dc496a9d5\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "61b6fcf603dc496a9d5a7006b47c5322"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 843ea535ebe945d7adf\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "843ea535ebe945d7adfeee3a66d524da"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: *30
                 trace: *31
                 reached: 0
@@ -257,7 +258,7 @@ Checked:
                 endings: *33
                 logs: {}
                 state:
-                  clock: {start: 1798795031.8828268, length: 0.764336109161377}
+                  clock: {start: 1798831443.0734284, length: 0.44882822036743164}
                   changes:
                   - *19
                   - *20
@@ -271,7 +272,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *40
-                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9881}], [{Expiring: 9872}]], [[{Expiring: 9836}], [{Expiring: 9828}]], [[{Expiring: 9820}], [{Expiring: 9804}]], [[{Expiring: 9780}], [{Expiring: 9779}]], [[{Expiring: 9767}], [Absent]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9903}], [{Expiring: 9893}]], [[{Expiring: 9876}], [{Expiring: 9868}]], [[{Expiring: 9849}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9930}], [{Expiring: 9914}]], [[{Expiring: 9908}], [{Expiring: 9883}]], [[{Expiring: 9882}], [{Expiring: 9879}]], [[{Expiring: 9875}], [{Expiring: 9865}]], [[{Expiring: 9864}], [Absent]], [[Absent], [{Expiring: 2988}]], [[{Expiring: 9941}], [{Expiring: 9928}]], [[{Expiring: 9925}], [{Expiring: 9924}]], [[{Expiring: 9916}], [Absent]]]
             has_references: false
           - trial: {plan: &41 {order: [A, B], pauses: [*14], swaps_workers: false}, conditions: *40, is_replay: false}
             run:
@@ -279,13 +280,13 @@ Checked:
                 plan: *41
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 172ba194a12140cd9c5\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "172ba194a12140cd9c5281b08ab00e9c", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 74854cd1353a403c951\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "74854cd1353a403c9513d65b32285572", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *24
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 0516b3b447b5414eb83\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "0516b3b447b5414eb830daa97963e767", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item a694eee61b9e49f3bd3\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a694eee61b9e49f3bd3f19e2b69c7b56', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *25
                 - *26
                 - *27
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 172ba194a12140cd9c5\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "172ba194a12140cd9c5281b08ab00e9c"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 74854cd1353a403c951\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "74854cd1353a403c9513d65b32285572"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Ended: B}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}]
                 trace:
                 - *35
@@ -300,7 +301,7 @@ Checked:
                 endings: *48
                 logs: {}
                 state:
-                  clock: {start: 1798795032.7224815, length: 0.9935052394866943}
+                  clock: {start: 1798831443.5714283, length: 0.3310403823852539}
                   changes:
                   - *19
                   - *20
@@ -314,7 +315,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *40
-                  states: [[[Absent], [{Expiring: 2977}]], [[{Expiring: 9697}], [{Expiring: 9640}]], [[{Expiring: 9574}], [{Expiring: 9538}]], [[{Expiring: 9522}], [{Expiring: 9454}]], [[{Expiring: 9423}], [{Expiring: 9388}]], [[{Expiring: 9349}], [{Expiring: 9338}]], [[{Expiring: 9321}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2994}]], [[{Expiring: 9857}], [{Expiring: 9852}]], [[{Expiring: 9828}], [{Expiring: 9823}]], [[{Expiring: 9815}], [{Expiring: 9811}]], [[{Expiring: 9800}], [{Expiring: 9792}]], [[{Expiring: 9777}], [{Expiring: 9764}]], [[{Expiring: 9756}], [Absent]]]
             has_references: false
           - trial: {plan: *41, conditions: &58 {keys: [[0, !bytes 'shop:item']], expiring: [0], is_real_time: false}, is_replay: false}
             run:
@@ -322,22 +323,22 @@ Checked:
                 plan: *41
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 5dfdc28c8d1545f6a5f\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "5dfdc28c8d1545f6a5fe97c8f902801a", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 9cabb1a6eb8d4af39cf\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "9cabb1a6eb8d4af39cf1c724abc99ca8", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - {slot: A, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *8, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item d72243cac2d541ebb51\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd72243cac2d541ebb51aa2fd6e7d2252', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - &60 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - &61 {slot: B, statement: *6, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - &62 {slot: B, statement: *7, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 5e95e2354a4b4c7890f\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "5e95e2354a4b4c7890f07ae30f661f15", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - &64 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - &65 {slot: B, statement: *6, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - &66 {slot: B, statement: *7, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *29
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item d72243cac2d541ebb51\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'd72243cac2d541ebb51aa2fd6e7d2252'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 5e95e2354a4b4c7890f\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "5e95e2354a4b4c7890f07ae30f661f15"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *27
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 5dfdc28c8d1545f6a5f\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "5dfdc28c8d1545f6a5fe97c8f902801a"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 9cabb1a6eb8d4af39cf\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "9cabb1a6eb8d4af39cf1c724abc99ca8"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Paused: 1}, {LockExpired: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}, {Answered: 1}, {Answered: 8}, {Answered: 9}, {Ended: A}]
                 trace:
                 - *35
                 - *49
-                - [&65 {id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-                - [&66 {id: *50, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+                - [&67 {id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+                - [&68 {id: *50, position: 1, pauses_before: 1, is_uncontended: false}, 4]
                 - [{id: *51, position: 1, pauses_before: 1, is_uncontended: false}, 5]
                 - [{id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 6]
                 - [{id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 7]
@@ -349,7 +350,7 @@ Checked:
                 endings: *57
                 logs: {}
                 state:
-                  clock: {start: 1798795033.8478436, length: 0.950646162033081}
+                  clock: {start: 1798831443.9420114, length: 0.3322110176086426}
                   changes:
                   - *19
                   - *20
@@ -363,170 +364,31 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *58
-                  states: [[[Absent], [{Expiring: 2967}]], [[Absent], [{Expiring: 2983}]], [[{Expiring: 9827}], [{Expiring: 9825}]], [[{Expiring: 9807}], [{Expiring: 9793}]], [[{Expiring: 9775}], [{Expiring: 9771}]], [[{Expiring: 9757}], [{Expiring: 9752}]], [[{Expiring: 9722}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2997}]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9940}], [{Expiring: 9938}]], [[{Expiring: 9927}], [{Expiring: 9924}]], [[{Expiring: 9922}], [{Expiring: 9920}]], [[{Expiring: 9918}], [{Expiring: 9911}]], [[{Expiring: 9899}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
-          - trial: {plan: &59 {order: [A, B], pauses: [*15], swaps_workers: false}, conditions: *58, is_replay: false}
+          - trial: {plan: &59 {order: [A, B], pauses: [*16, *10], swaps_workers: false}, conditions: *58, is_replay: false}
             run:
               Ok:
                 plan: *59
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 502e760f5d9844c3a7a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "502e760f5d9844c3a7ae6ba1c6a85f64", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 8097fa68f00d494587a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8097fa68f00d494587a4a1ba53cc879c", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *24
                 - *25
                 - *26
                 - *27
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 703445d8123040d6b36\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "703445d8123040d6b364aa120cba0f3e", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *60
-                - *61
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 502e760f5d9844c3a7a\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "502e760f5d9844c3a7ae6ba1c6a85f64"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - *62
-                - *29
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 703445d8123040d6b36\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "703445d8123040d6b364aa120cba0f3e"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: &69 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {LockExpired: A}, {Answered: 5}, {Answered: 6}, {Waited: 7}, {Answered: 4}, {Answered: 7}, {Answered: 8}, {Ended: A}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Ended: B}]
-                trace: &70
-                - *35
-                - *36
-                - *63
-                - *64
-                - &67 [*42, 5]
-                - [*65, 6]
-                - [*66, 7]
-                - &68 [*53, 4]
-                - [{id: *16, position: 0, pauses_before: 1, is_uncontended: false}, 8]
-                - [{id: *51, position: 1, pauses_before: 1, is_uncontended: true}, 9]
-                - [{id: *11, position: 1, pauses_before: 1, is_uncontended: true}, 10]
-                - [{id: *12, position: 1, pauses_before: 1, is_uncontended: true}, 11]
-                reached: 1
-                exchanges: &71 [*38, *56]
-                endings: &72 {A: *18, B: *18}
-                logs: {}
-                state:
-                  clock: {start: 1798795034.8637455, length: 0.7495753765106201}
-                  changes:
-                  - *19
-                  - *20
-                  - {table: *21, row: ["13", "1"], count: 1}
-                  - {table: *21, row: ["14", "1"], count: 1}
-                  calls: []
-                  violation: null
-                  keys: []
-                  expired_keys: []
-                  ports: *22
-                  delay_queues: []
-                  has_unread_keys: false
-                lock_watch:
-                  conditions: *58
-                  states: [[[Absent], [{Expiring: 2997}]], [[{Expiring: 9904}], [{Expiring: 9894}]], [[{Expiring: 9872}], [{Expiring: 9851}]], [[{Expiring: 9836}], [{Expiring: 9819}]], [[Absent], [{Expiring: 2998}]], [[{Expiring: 9911}], [{Expiring: 9891}]], [[{Expiring: 9877}], [{Expiring: 9864}]], [[{Expiring: 9841}], [{Expiring: 9831}]], &73 [[{Expiring: 9819}], [{Expiring: 9810}]], [[{Expiring: 9780}], [{Expiring: 9758}]], [[{Expiring: 9754}], [{Expiring: 9752}]], [[{Expiring: 9740}], [Absent]]]
-            has_references: true
-          - trial: {plan: *59, conditions: *40, is_replay: false}
-            run:
-              Ok:
-                plan: *59
-                fault: null
-                steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 299ec920daa04d86985\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "299ec920daa04d8698554f6a5d25cf30", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *24
-                - *25
-                - *26
-                - *27
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 702be7b4684048e6a18\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "702be7b4684048e6a18b801b6e26d506", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 299ec920daa04d86985\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "299ec920daa04d8698554f6a5d25cf30"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {Answered: 5}, {Ended: B}, {Answered: 4}, {Answered: 6}, {Ended: A}]
-                trace:
-                - *35
-                - *36
-                - *63
-                - *64
-                - *67
-                - *68
-                - *46
-                reached: 1
-                exchanges: *47
-                endings: *48
-                logs: {}
-                state:
-                  clock: {start: 1798795036.4446476, length: 0.5449213981628418}
-                  changes:
-                  - *19
-                  - *20
-                  - {table: *21, row: ["16", "1"], count: 1}
-                  calls: []
-                  violation: null
-                  keys: []
-                  expired_keys: []
-                  ports: *22
-                  delay_queues: []
-                  has_unread_keys: false
-                lock_watch:
-                  conditions: *40
-                  states: [[[Absent], [{Expiring: 2992}]], [[{Expiring: 9913}], [{Expiring: 9878}]], [[{Expiring: 9864}], [{Expiring: 9842}]], [[{Expiring: 9840}], [{Expiring: 9832}]], [[{Expiring: 9752}], [{Expiring: 9750}]], [[{Expiring: 9703}], [{Expiring: 9693}]], [[{Expiring: 9686}], [Absent]]]
-            has_references: false
-          - trial: {plan: *59, conditions: *58, is_replay: true}
-            run:
-              Ok:
-                plan: *59
-                fault: null
-                steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 130bee4e963440378df\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "130bee4e963440378df1eaee8e0d351f", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *24
-                - *25
-                - *26
-                - *27
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 6e35e741529949259ca\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6e35e741529949259ca6f1b099c4c1bb", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *60
-                - *61
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 130bee4e963440378df\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "130bee4e963440378df1eaee8e0d351f"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - *62
-                - *29
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 6e35e741529949259ca\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "6e35e741529949259ca6f1b099c4c1bb"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: *69
-                trace: *70
-                reached: 1
-                exchanges: *71
-                endings: *72
-                logs: {}
-                state:
-                  clock: {start: 1798795037.055727, length: 0.8454525470733643}
-                  changes:
-                  - *19
-                  - *20
-                  - {table: *21, row: ["17", "1"], count: 1}
-                  - {table: *21, row: ["18", "1"], count: 1}
-                  calls: []
-                  violation: null
-                  keys: []
-                  expired_keys: []
-                  ports: *22
-                  delay_queues: []
-                  has_unread_keys: false
-                lock_watch:
-                  conditions: *58
-                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9878}], [{Expiring: 9873}]], [[{Expiring: 9859}], [{Expiring: 9835}]], *73, [[Absent], [{Expiring: 2990}]], [[{Expiring: 9940}], [{Expiring: 9932}]], [[{Expiring: 9904}], [{Expiring: 9865}]], [[{Expiring: 9834}], [{Expiring: 9818}]], [[{Expiring: 9786}], [{Expiring: 9760}]], [[{Expiring: 9708}], [{Expiring: 9689}]], [[{Expiring: 9647}], [{Expiring: 9643}]], [[{Expiring: 9611}], [Absent]]]
-            has_references: true
-          - trial: {plan: &74 {order: [A, B], pauses: [*16, *10], swaps_workers: false}, conditions: *58, is_replay: false}
-            run:
-              Ok:
-                plan: *74
-                fault: null
-                steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 8d1d9333e4484513b21\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8d1d9333e4484513b21242dbc26067e0", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *24
-                - *25
-                - *26
-                - *27
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 8d1d9333e4484513b21\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "8d1d9333e4484513b21242dbc26067e0"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 8276b22f988141c0b56\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8276b22f988141c0b5639738f8e13990", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 8097fa68f00d494587a\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "8097fa68f00d494587a4a1ba53cc879c"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item f9125ef307b74308a8c\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'f9125ef307b74308a8c0db689ea85443', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *28
                 - *29
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 8276b22f988141c0b56\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "8276b22f988141c0b5639738f8e13990"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item f9125ef307b74308a8c\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'f9125ef307b74308a8c0db689ea85443'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {LockExpired: A}, {Answered: 6}, {Paused: 7}, {Answered: 5}, {Ended: A}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
                 trace:
                 - *35
                 - *36
-                - *63
-                - *64
-                - *75
+                - *60
+                - *61
+                - *62
                 - [*42, 6]
                 - [{id: *16, position: 0, pauses_before: 2, is_uncontended: false}, 5]
                 - [{id: *10, position: 1, pauses_before: 2, is_uncontended: true}, 7]
@@ -537,10 +399,149 @@ Checked:
                 endings: *33
                 logs: {}
                 state:
-                  clock: {start: 1798795037.9929402, length: 0.5508077144622803}
+                  clock: {start: 1798831444.3016438, length: 0.3515439033508301}
                   changes:
                   - *19
                   - *20
+                  - {table: *21, row: ["13", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *22
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *58
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9961}], [{Expiring: 9944}]], [[{Expiring: 9939}], [{Expiring: 9928}]], [[{Expiring: 9924}], [{Expiring: 9922}]], [[{Expiring: 9916}], [{Expiring: 9914}]], [[Absent], [{Expiring: 2983}]], [[{Expiring: 9954}], [{Expiring: 9952}]], [[{Expiring: 9931}], [{Expiring: 9926}]], [[{Expiring: 9924}], [{Expiring: 9917}]], [[{Expiring: 9914}], [Absent]]]
+            has_references: false
+          - trial: {plan: &63 {order: [A, B], pauses: [*15], swaps_workers: false}, conditions: *58, is_replay: false}
+            run:
+              Ok:
+                plan: *63
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item e5330ffcc7ce48bea5a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'e5330ffcc7ce48bea5a30f002ed9985f', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *24
+                - *25
+                - *26
+                - *27
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item ba4e4f940d9c4e9b9a1\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ba4e4f940d9c4e9b9a1d35893228311b', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *64
+                - *65
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item e5330ffcc7ce48bea5a\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'e5330ffcc7ce48bea5a30f002ed9985f'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *66
+                - *29
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item ba4e4f940d9c4e9b9a1\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'ba4e4f940d9c4e9b9a1d35893228311b'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: &72 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {LockExpired: A}, {Answered: 5}, {Answered: 6}, {Waited: 7}, {Answered: 4}, {Answered: 7}, {Answered: 8}, {Ended: A}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Ended: B}]
+                trace: &73
+                - *35
+                - *36
+                - *60
+                - *61
+                - &69 [*42, 5]
+                - [*67, 6]
+                - [*68, 7]
+                - &70 [*53, 4]
+                - [{id: *16, position: 0, pauses_before: 1, is_uncontended: false}, 8]
+                - [{id: *51, position: 1, pauses_before: 1, is_uncontended: true}, 9]
+                - [{id: *11, position: 1, pauses_before: 1, is_uncontended: true}, 10]
+                - [{id: *12, position: 1, pauses_before: 1, is_uncontended: true}, 11]
+                reached: 1
+                exchanges: &74 [*38, *56]
+                endings: &75 {A: *18, B: *18}
+                logs: {}
+                state:
+                  clock: {start: 1798831444.6768458, length: 0.4755854606628418}
+                  changes:
+                  - *19
+                  - *20
+                  - {table: *21, row: ["14", "1"], count: 1}
+                  - {table: *21, row: ["15", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *22
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *58
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9945}], [{Expiring: 9936}]], [[{Expiring: 9928}], [{Expiring: 9922}]], [[{Expiring: 9919}], [{Expiring: 9916}]], [[Absent], [{Expiring: 2990}]], [[{Expiring: 9938}], [{Expiring: 9914}]], [[{Expiring: 9913}], [{Expiring: 9898}]], [[{Expiring: 9862}], [{Expiring: 9858}]], &71 [[{Expiring: 9847}], [{Expiring: 9841}]], [[{Expiring: 9814}], [{Expiring: 9796}]], [[{Expiring: 9795}], [{Expiring: 9795}]], [[{Expiring: 9786}], [Absent]]]
+            has_references: true
+          - trial: {plan: *63, conditions: *40, is_replay: false}
+            run:
+              Ok:
+                plan: *63
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 1f8c68dd1cf5439d991\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1f8c68dd1cf5439d9910a543d8114c7c", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *24
+                - *25
+                - *26
+                - *27
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 119fa18c53f24619b0a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "119fa18c53f24619b0a7ce8f7dcb8be4", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 1f8c68dd1cf5439d991\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "1f8c68dd1cf5439d9910a543d8114c7c"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {Answered: 5}, {Ended: B}, {Answered: 4}, {Answered: 6}, {Ended: A}]
+                trace:
+                - *35
+                - *36
+                - *60
+                - *61
+                - *69
+                - *70
+                - *46
+                reached: 1
+                exchanges: *47
+                endings: *48
+                logs: {}
+                state:
+                  clock: {start: 1798831445.6440487, length: 0.42435193061828613}
+                  changes:
+                  - *19
+                  - *20
+                  - {table: *21, row: ["17", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *22
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *40
+                  states: [[[Absent], [{Expiring: 2996}]], [[{Expiring: 9906}], [{Expiring: 9891}]], [[{Expiring: 9874}], [{Expiring: 9867}]], *71, [[{Expiring: 9759}], [{Expiring: 9758}]], [[{Expiring: 9734}], [{Expiring: 9733}]], [[{Expiring: 9711}], [Absent]]]
+            has_references: false
+          - trial: {plan: *63, conditions: *58, is_replay: true}
+            run:
+              Ok:
+                plan: *63
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 3426fc4413154f088ac\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "3426fc4413154f088ac95301ac274153", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *24
+                - *25
+                - *26
+                - *27
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 0190378b98f44c0ea48\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "0190378b98f44c0ea4849de54f39674f", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *64
+                - *65
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 3426fc4413154f088ac\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "3426fc4413154f088ac95301ac274153"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *66
+                - *29
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 0190378b98f44c0ea48\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "0190378b98f44c0ea4849de54f39674f"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *72
+                trace: *73
+                reached: 1
+                exchanges: *74
+                endings: *75
+                logs: {}
+                state:
+                  clock: {start: 1798831446.1078727, length: 0.7176830768585205}
+                  changes:
+                  - *19
+                  - *20
+                  - {table: *21, row: ["18", "1"], count: 1}
                   - {table: *21, row: ["19", "1"], count: 1}
                   calls: []
                   violation: null
@@ -551,17 +552,136 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *58
-                  states: [[[Absent], [{Expiring: 2997}]], [[{Expiring: 9922}], [{Expiring: 9911}]], [[{Expiring: 9899}], [{Expiring: 9874}]], [[{Expiring: 9855}], [{Expiring: 9847}]], [[{Expiring: 9820}], [{Expiring: 9794}]], [[Absent], [{Expiring: 2998}]], [[{Expiring: 9917}], [{Expiring: 9911}]], [[{Expiring: 9886}], [{Expiring: 9880}]], [[{Expiring: 9876}], [{Expiring: 9873}]], [[{Expiring: 9870}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9890}], [{Expiring: 9888}]], [[{Expiring: 9880}], [{Expiring: 9874}]], [[{Expiring: 9872}], [{Expiring: 9870}]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9834}], [{Expiring: 9832}]], [[{Expiring: 9831}], [{Expiring: 9823}]], [[{Expiring: 9810}], [{Expiring: 9801}]], [[{Expiring: 9789}], [{Expiring: 9788}]], [[{Expiring: 9768}], [{Expiring: 9751}]], [[{Expiring: 9750}], [{Expiring: 9732}]], [[{Expiring: 9727}], [Absent]]]
+            has_references: true
+          - trial: {plan: *76, conditions: &79 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Timeout}}, is_replay: false}
+            run:
+              Ok:
+                plan: *76
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 8ec34fc557e14401955\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8ec34fc557e14401955f171b65905ea0", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *24
+                - *25
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 32c9093e046a40e88bd\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "32c9093e046a40e88bdad1cdd19bbcce", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *26
+                - *27
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 8ec34fc557e14401955\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "8ec34fc557e14401955f171b65905ea0"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *77
+                trace: *78
+                reached: 1
+                exchanges: *47
+                endings: *48
+                logs: {}
+                state:
+                  clock: {start: 1798831446.9750438, length: 0.47139644622802734}
+                  changes:
+                  - *19
+                  - *20
+                  - {table: *21, row: ["20", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *22
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *79
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9911}], [{Expiring: 9890}]], [[{Expiring: 15966}], [{Expiring: 15965}]], [[{Expiring: 15954}], [{Expiring: 15934}]], [[{Expiring: 15931}], [{Expiring: 15928}]], [[{Expiring: 15926}], [{Expiring: 15921}]], [[{Expiring: 15912}], [Absent]]]
+            has_references: false
+          - trial: {plan: *76, conditions: &80 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Error}}, is_replay: false}
+            run:
+              Ok:
+                plan: *76
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 79bdb4753a0c4ed2b65\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "79bdb4753a0c4ed2b657ae621dad91a6", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *24
+                - *25
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 0564247a9d41431cbbb\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "0564247a9d41431cbbb80065ec9a0187", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Error: {message: locklab_source_probe, conflict: null}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: Reject, overlaps_job: false, follows_response: false}
+                - *26
+                - *27
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 79bdb4753a0c4ed2b65\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "79bdb4753a0c4ed2b657ae621dad91a6"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *77
+                trace: *78
+                reached: 1
+                exchanges: &81
+                - *38
+                - slot: B
+                  request: POST /clock_before_write
+                  status: 500
+                  location: null
+                  is_dropped: false
+                  is_graphql: false
+                  sets_cookie: false
+                  body: !bytes "<!doctype html>\n<html lang=en>\n<title>500 Internal Server Error</title>\n<h1>Internal Server Error</h1>\n<p>The server encountered an internal error and was unable to complete your request. Either the server is overloaded or there is an error in the application.</p>\n"
+                endings: &82 {A: *18, B: {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 500\n"}}
+                logs:
+                  B: "[2027-01-01 19:24:07,721] ERROR in app: Exception on /clock_before_write [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 203, in clock_before_write\n    with lease():\n  File \"/usr/lib/python3.11/contextlib.py\", line 137, in __enter__\n    return next(self.gen)\n           ^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 86, in lease\n    token = acquire(ttl)\n            ^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 76, in acquire\n    require(store.set(KEY, token, nx=True, ex=ttl))\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1437, in read_response\n    raise response\nredis.exceptions.ResponseError: REJECTED locklab_source_probe\n127.0.0.1 - - [01/Jan/2027 19:24:07] \"\e[35m\e[1mPOST /clock_before_write HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798831447.4892452, length: 0.5403368473052979}
+                  changes:
+                  - *19
+                  - *20
+                  - {table: *21, row: ["21", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *22
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *80
+                  states: [[[Absent], [{Expiring: 2995}]], [[{Expiring: 9936}], [{Expiring: 9932}]], [[{Expiring: 15987}], [{Expiring: 15987}]], [[{Expiring: 15924}], [{Expiring: 15915}]], [[{Expiring: 15911}], [{Expiring: 15899}]], [[{Expiring: 15895}], [{Expiring: 15879}]], [[{Expiring: 15865}], [Absent]]]
+            has_references: false
+          - trial: {plan: *76, conditions: &83 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Disconnect}}, is_replay: false}
+            run:
+              Ok:
+                plan: *76
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item f5b9fcc6ae5242ef8f6\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'f5b9fcc6ae5242ef8f693cc273b5d484', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *24
+                - *25
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 553ae4484a704a5c9b1\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "553ae4484a704a5c9b1090c12e6e329e", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
+                - *26
+                - *27
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item f5b9fcc6ae5242ef8f6\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'f5b9fcc6ae5242ef8f693cc273b5d484'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *77
+                trace: *78
+                reached: 1
+                exchanges: *81
+                endings: *82
+                logs:
+                  B: "[2027-01-01 19:24:08,381] ERROR in app: Exception on /clock_before_write [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 203, in clock_before_write\n    with lease():\n  File \"/usr/lib/python3.11/contextlib.py\", line 137, in __enter__\n    return next(self.gen)\n           ^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 86, in lease\n    token = acquire(ttl)\n            ^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 76, in acquire\n    require(store.set(KEY, token, nx=True, ex=ttl))\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 132, in call_with_retry\n    raise error\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1407, in read_response\n    response = self._parser.read_response(\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 238, in read_response\n    self.read_from_socket(timeout=timeout)\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 194, in read_from_socket\n    raise ConnectionError(SERVER_CLOSED_CONNECTION_ERROR)\nredis.exceptions.ConnectionError: Connection closed by server.\n127.0.0.1 - - [01/Jan/2027 19:24:08] \"\e[35m\e[1mPOST /clock_before_write HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798831448.1103444, length: 0.5605573654174805}
+                  changes:
+                  - *19
+                  - *20
+                  - {table: *21, row: ["22", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *22
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *83
+                  states: [[[Absent], [{Expiring: 2997}]], [[{Expiring: 9929}], [{Expiring: 9925}]], [[{Expiring: 15970}], [{Expiring: 15969}]], [[{Expiring: 15930}], [{Expiring: 15914}]], [[{Expiring: 15902}], [{Expiring: 15891}]], [[{Expiring: 15886}], [{Expiring: 15869}]], [[{Expiring: 15852}], [Absent]]]
             has_references: false
         sources:
           "0":
             was_tried: true
             traces: [[*13, [{file: shop.py, line: 76, function: acquire, is_package: false}, {file: shop.py, line: 86, function: lease, is_package: false}, {file: shop.py, line: 203, function: clock_before_write, is_package: false}]]]
             naming_table: []
-          "3":
+          "4":
             was_tried: true
-            traces: [[*34, [&76 {file: shop.py, line: 57, function: unguarded, is_package: false}, {file: shop.py, line: 204, function: clock_before_write, is_package: false}]]]
-            naming_table: [[3930722962, *76]]
+            traces: [[*14, [&85 {file: shop.py, line: 43, function: stock, is_package: false}, &86 {file: shop.py, line: 53, function: unguarded, is_package: false}, &84 {file: shop.py, line: 204, function: clock_before_write, is_package: false}]], [*34, [&87 {file: shop.py, line: 57, function: unguarded, is_package: false}, *84]]]
+            naming_table: [[3463327077, *85], [3463327077, *86], [3930722962, *87]]
         failure: null
   unchecked: []
   independent: []

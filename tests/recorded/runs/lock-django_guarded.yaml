@@ -38,7 +38,7 @@ Checked:
         - &34 [{id: &13 {actor: A, label: 2709275101, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
         - &64 [{id: &14 {actor: A, label: 1729283829, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
         - &65 [{id: &35 {actor: A, label: 2716631783, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - &80 [{id: &15 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - &66 [{id: &15 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
         - [{id: &16 {actor: A, label: 2868123070, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
         - [{id: &9 {actor: B, label: 2709275101, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         - [{id: &10 {actor: B, label: 1729283829, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
@@ -49,7 +49,7 @@ Checked:
         endings: &28 {A: &18 {has_succeeded: true, exit: {Code: 0}, stdout: sold, stderr: ""}, B: &17 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 410\n"}}
         logs: {}
         state:
-          clock: {start: 1798793178.4294708, length: 0.26993775367736816}
+          clock: {start: 1798831347.8582184, length: 0.40407729148864746}
           changes:
           - &19
             table: &5 {name: items, columns: [&6 {name: id, is_key: true, data_type: "", is_generated: false}, {name: stock, is_key: false, data_type: "", is_generated: false}, {name: fence, is_key: false, data_type: "", is_generated: false}], quoted: public.items, is_view: false}
@@ -64,7 +64,7 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &22 [12030, 20785, 20984, 25604, 33435, 34207, 34659, 34759, 36501, 36553, 36801, 37313, 39869, 39913, 41635, 41885, 43613, 44489, 44533, 44553, 45237, 45923]
+          ports: &22 [18629, 21989, 25634, 29684, 33937, 34173, 35359, 36401, 37309, 39279, 40967, 41041, 41161, 41259, 41823, 41979, 42465, 43233, 43585, 44295, 45441, 45837]
           delay_queues: []
           has_unread_keys: false
       - plan: &38 {order: [B, A], pauses: [], swaps_workers: false}
@@ -95,7 +95,7 @@ Checked:
         endings: &43 {A: *17, B: *18}
         logs: {}
         state:
-          clock: {start: 1798793178.7324727, length: 0.2852628231048584}
+          clock: {start: 1798831348.3297484, length: 0.582195520401001}
           changes:
           - *19
           - *20
@@ -117,7 +117,7 @@ Checked:
         endings: *28
         logs: {}
         state:
-          clock: {start: 1798793179.0384455, length: 0.38825440406799316}
+          clock: {start: 1798831348.9689918, length: 0.8484103679656982}
           changes:
           - *19
           - *20
@@ -145,9 +145,9 @@ Checked:
             events: &47 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Ended: B}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}]
             trace: &48
             - *34
-            - &54 [&66 {id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - &54 [&67 {id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 2]
             - &56 [{id: *14, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [&70 {id: *35, position: 0, pauses_before: 1, is_uncontended: true}, 3]
+            - [&72 {id: *35, position: 0, pauses_before: 1, is_uncontended: true}, 3]
             - [&57 {id: *15, position: 0, pauses_before: 1, is_uncontended: true}, 4]
             - [&58 {id: *16, position: 0, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
@@ -155,7 +155,7 @@ Checked:
             endings: &50 {A: *18, B: {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
             logs: {}
             state:
-              clock: {start: 1798793179.5275426, length: 0.34366726875305176}
+              clock: {start: 1798831349.9249597, length: 0.6306319236755371}
               changes:
               - *19
               - *20
@@ -190,11 +190,11 @@ Checked:
             endings: *43
             logs: {}
             state:
-              clock: {start: 1798793186.8623614, length: 0.9586970806121826}
+              clock: {start: 1798831359.2276344, length: 0.8456783294677734}
               changes:
               - *19
               - *20
-              - {table: *21, row: ["15", "1"], count: 1}
+              - {table: *21, row: ["16", "1"], count: 1}
               calls: []
               violation: null
               keys: []
@@ -207,6 +207,7 @@ Checked:
           holder: A
           keys: [[0, !bytes ":1:shop:item"]]
           are_known: false
+          denied: [0]
           runs:
           - trial: {plan: *23, conditions: &44 {keys: [[0, !bytes ":1:shop:item"]], expiring: [], is_real_time: false}, is_replay: false}
             run:
@@ -221,7 +222,7 @@ Checked:
                 endings: *28
                 logs: {}
                 state:
-                  clock: {start: 1798793182.6921415, length: 0.6799890995025635}
+                  clock: {start: 1798831353.5473857, length: 1.0198912620544434}
                   changes:
                   - *19
                   - *20
@@ -235,7 +236,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *44
-                  states: [[[Absent], [{Expiring: 2998}]], [[{Expiring: 9922}], [{Expiring: 9896}]], [[{Expiring: 9890}], [{Expiring: 9877}]], [[{Expiring: 9875}], [{Expiring: 9872}]], [[{Expiring: 9860}], [Absent]], [[Absent], [{Expiring: 2995}]], [[{Expiring: 9933}], [{Expiring: 9917}]], [[{Expiring: 9906}], [{Expiring: 9890}]], [[{Expiring: 9862}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2992}]], [[{Expiring: 9935}], [{Expiring: 9923}]], [[{Expiring: 9908}], [{Expiring: 9884}]], [[{Expiring: 9880}], [{Expiring: 9856}]], [[{Expiring: 9836}], [Absent]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9811}], [{Expiring: 9774}]], [[{Expiring: 9773}], [{Expiring: 9758}]], [[{Expiring: 9738}], [Absent]]]
             has_references: false
           - trial: {plan: *45, conditions: *44, is_replay: false}
             run:
@@ -250,7 +251,7 @@ Checked:
                 endings: *50
                 logs: {}
                 state:
-                  clock: {start: 1798793183.425887, length: 0.4150242805480957}
+                  clock: {start: 1798831354.650301, length: 0.8390328884124756}
                   changes:
                   - *19
                   - *20
@@ -264,7 +265,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *44
-                  states: [[[Absent], [{Expiring: 2989}]], [[{Expiring: 9831}], [{Expiring: 9817}]], [[{Expiring: 9779}], [{Expiring: 9763}]], [[{Expiring: 9760}], [{Expiring: 9752}]], [[{Expiring: 9745}], [{Expiring: 9743}]], [[{Expiring: 9723}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2980}]], [[{Expiring: 9622}], [{Expiring: 9590}]], [[{Expiring: 9548}], [{Expiring: 9523}]], [[{Expiring: 9519}], [{Expiring: 9513}]], [[{Expiring: 9504}], [{Expiring: 9476}]], [[{Expiring: 9463}], [Absent]]]
             has_references: false
           - trial: {plan: *45, conditions: &61 {keys: [[0, !bytes ":1:shop:item"]], expiring: [0], is_real_time: false}, is_replay: false}
             run:
@@ -285,7 +286,7 @@ Checked:
                 trace:
                 - *34
                 - *54
-                - [&67 {id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+                - [&70 {id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 3]
                 - [{id: *55, position: 1, pauses_before: 1, is_uncontended: false}, 4]
                 - [{id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 5]
                 - [{id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 6]
@@ -297,7 +298,7 @@ Checked:
                 endings: *43
                 logs: {}
                 state:
-                  clock: {start: 1798793183.8790383, length: 0.7439773082733154}
+                  clock: {start: 1798831355.6215863, length: 0.8225839138031006}
                   changes:
                   - *19
                   - *20
@@ -311,9 +312,9 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *61
-                  states: [[[Absent], [{Expiring: 2999}]], [[Absent], [{Expiring: 2996}]], [[{Expiring: 9907}], [{Expiring: 9897}]], [[{Expiring: 9894}], [{Expiring: 9887}]], [[{Expiring: 9877}], [{Expiring: 9875}]], [[{Expiring: 9868}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2992}]], [[Absent], [{Expiring: 2998}]], [[{Expiring: 9884}], [{Expiring: 9860}]], [[{Expiring: 9845}], [{Expiring: 9823}]], [[{Expiring: 9820}], [{Expiring: 9816}]], [[{Expiring: 9802}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: true
-          - trial: {plan: &62 {order: [A, B], pauses: [*15], swaps_workers: false}, conditions: *61, is_replay: false}
+          - trial: {plan: &62 {order: [A, B], pauses: [*16, *10], swaps_workers: false}, conditions: *61, is_replay: false}
             run:
               Ok:
                 plan: *62
@@ -323,28 +324,28 @@ Checked:
                 - *30
                 - *31
                 - *32
+                - *33
                 - *51
                 - *63
-                - *33
                 - *52
                 - &69 {slot: B, statement: *4, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 5}, {Answered: 6}, {Ended: A}, {Answered: 7}, {Answered: 8}, {Ended: B}]
+                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {LockExpired: A}, {Answered: 5}, {Paused: 6}, {Answered: 4}, {Ended: A}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Ended: B}]
                 trace:
                 - *34
                 - *64
                 - *65
-                - [*66, 4]
+                - *66
                 - [*67, 5]
-                - [*57, 3]
-                - &71 [{id: *16, position: 0, pauses_before: 1, is_uncontended: false}, 6]
-                - &72 [{id: *11, position: 1, pauses_before: 1, is_uncontended: true}, 7]
-                - &73 [{id: *12, position: 1, pauses_before: 1, is_uncontended: true}, 8]
-                reached: 1
+                - [&77 {id: *16, position: 0, pauses_before: 2, is_uncontended: false}, 4]
+                - [&78 {id: *10, position: 1, pauses_before: 2, is_uncontended: true}, 6]
+                - &79 [{id: *11, position: 1, pauses_before: 2, is_uncontended: true}, 7]
+                - &80 [{id: *12, position: 1, pauses_before: 2, is_uncontended: true}, 8]
+                reached: 2
                 exchanges: *27
                 endings: *28
                 logs: {}
                 state:
-                  clock: {start: 1798793184.673708, length: 1.0949935913085938}
+                  clock: {start: 1798831356.5174546, length: 0.6918189525604248}
                   changes:
                   - *19
                   - *20
@@ -358,40 +359,40 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *61
-                  states: [[[Absent], [{Expiring: 2993}]], [[{Expiring: 9932}], [{Expiring: 9908}]], [[{Expiring: 9903}], [{Expiring: 9895}]], [[Absent], [{Expiring: 2993}]], [[{Expiring: 9874}], [{Expiring: 9856}]], [[{Expiring: 9805}], [{Expiring: 9787}]], [[{Expiring: 9752}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9921}], [{Expiring: 9901}]], [[{Expiring: 9891}], [{Expiring: 9886}]], [[{Expiring: 9869}], [{Expiring: 9857}]], [[Absent], [{Expiring: 2999}]], [[{Expiring: 9856}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
-          - trial: {plan: &68 {order: [A, B], pauses: [*35], swaps_workers: false}, conditions: *61, is_replay: false}
+          - trial: {plan: &68 {order: [A, B], pauses: [*15], swaps_workers: false}, conditions: *61, is_replay: false}
             run:
               Ok:
                 plan: *68
                 fault: null
-                steps: &76
+                steps:
                 - *29
                 - *30
                 - *31
+                - *32
                 - *51
                 - *63
-                - *32
                 - *33
                 - *52
                 - *69
-                events: &77 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {LockExpired: A}, {Answered: 3}, {Waited: 4}, {Answered: 2}, {Answered: 5}, {Answered: 4}, {Answered: 6}, {Ended: A}, {Answered: 7}, {Answered: 8}, {Ended: B}]
-                trace: &78
+                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 5}, {Answered: 6}, {Ended: A}, {Answered: 7}, {Answered: 8}, {Ended: B}]
+                trace:
                 - *34
                 - *64
-                - [*66, 3]
+                - *65
                 - [*67, 4]
-                - [*70, 2]
-                - [*57, 5]
-                - *71
-                - *72
-                - *73
+                - [*70, 5]
+                - [*57, 3]
+                - &73 [{id: *16, position: 0, pauses_before: 1, is_uncontended: false}, 6]
+                - &74 [{id: *11, position: 1, pauses_before: 1, is_uncontended: true}, 7]
+                - &75 [{id: *12, position: 1, pauses_before: 1, is_uncontended: true}, 8]
                 reached: 1
                 exchanges: *27
                 endings: *28
                 logs: {}
                 state:
-                  clock: {start: 1798793185.8935468, length: 0.8485138416290283}
+                  clock: {start: 1798831357.2807071, length: 1.004551649093628}
                   changes:
                   - *19
                   - *20
@@ -405,12 +406,59 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *61
-                  states: [[[Absent], [{Expiring: 2993}]], [[{Expiring: 9933}], [{Expiring: 9915}]], [[Absent], [{Expiring: 2978}]], [[{Expiring: 9909}], [{Expiring: 9902}]], [[{Expiring: 9881}], [{Expiring: 9852}]], [[{Expiring: 9840}], [{Expiring: 9832}]], [[{Expiring: 9816}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9799}], [{Expiring: 9788}]], [[{Expiring: 9781}], [{Expiring: 9777}]], [[Absent], [{Expiring: 2972}]], [[{Expiring: 9836}], [{Expiring: 9814}]], [[{Expiring: 9779}], [{Expiring: 9776}]], [[{Expiring: 9767}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
-          - trial: {plan: &74 {order: [A, B], pauses: [*14, *10], swaps_workers: false}, conditions: *61, is_replay: false}
+          - trial: {plan: &71 {order: [A, B], pauses: [*35], swaps_workers: false}, conditions: *61, is_replay: false}
             run:
               Ok:
-                plan: *74
+                plan: *71
+                fault: null
+                steps: &82
+                - *29
+                - *30
+                - *31
+                - *51
+                - *63
+                - *32
+                - *33
+                - *52
+                - *69
+                events: &83 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {LockExpired: A}, {Answered: 3}, {Waited: 4}, {Answered: 2}, {Answered: 5}, {Answered: 4}, {Answered: 6}, {Ended: A}, {Answered: 7}, {Answered: 8}, {Ended: B}]
+                trace: &84
+                - *34
+                - *64
+                - [*67, 3]
+                - [*70, 4]
+                - [*72, 2]
+                - [*57, 5]
+                - *73
+                - *74
+                - *75
+                reached: 1
+                exchanges: *27
+                endings: *28
+                logs: {}
+                state:
+                  clock: {start: 1798831358.3290555, length: 0.7816600799560547}
+                  changes:
+                  - *19
+                  - *20
+                  - {table: *21, row: ["15", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *22
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *61
+                  states: [[[Absent], [{Expiring: 2998}]], [[{Expiring: 9883}], [{Expiring: 9875}]], [[Absent], [{Expiring: 2996}]], [[{Expiring: 9889}], [{Expiring: 9878}]], [[{Expiring: 9859}], [{Expiring: 9820}]], [[{Expiring: 9792}], [{Expiring: 9781}]], [[{Expiring: 9761}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+            has_references: false
+          - trial: {plan: &76 {order: [A, B], pauses: [*14, *10], swaps_workers: false}, conditions: *61, is_replay: false}
+            run:
+              Ok:
+                plan: *76
                 fault: null
                 steps:
                 - *29
@@ -429,45 +477,16 @@ Checked:
                 - [{id: *14, position: 0, pauses_before: 2, is_uncontended: false}, 1]
                 - [{id: *35, position: 0, pauses_before: 2, is_uncontended: false}, 4]
                 - [{id: *15, position: 0, pauses_before: 2, is_uncontended: false}, 5]
-                - [&81 {id: *16, position: 0, pauses_before: 2, is_uncontended: false}, 6]
-                - [&82 {id: *10, position: 1, pauses_before: 2, is_uncontended: true}, 3]
-                - &83 [{id: *11, position: 1, pauses_before: 2, is_uncontended: true}, 7]
-                - &84 [{id: *12, position: 1, pauses_before: 2, is_uncontended: true}, 8]
+                - [*77, 6]
+                - [*78, 3]
+                - *79
+                - *80
                 reached: 2
                 exchanges: *27
                 endings: *28
                 logs: {}
                 state:
-                  clock: {start: 1798793188.0644314, length: 1.098738193511963}
-                  changes:
-                  - *19
-                  - *20
-                  - {table: *21, row: ["16", "1"], count: 1}
-                  calls: []
-                  violation: null
-                  keys: []
-                  expired_keys: []
-                  ports: *22
-                  delay_queues: []
-                  has_unread_keys: false
-                lock_watch:
-                  conditions: *61
-                  states: [[[Absent], [{Expiring: 2998}]], [[Absent], [{Expiring: 2996}]], [[{Expiring: 9898}], [{Expiring: 9864}]], [[{Expiring: 9862}], [{Expiring: 9859}]], [[{Expiring: 9843}], [{Expiring: 9841}]], [[{Expiring: 9810}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
-            has_references: false
-          - trial: {plan: &75 {order: [A, B], pauses: [*35, *55], swaps_workers: false}, conditions: *61, is_replay: false}
-            run:
-              Ok:
-                plan: *75
-                fault: null
-                steps: *76
-                events: *77
-                trace: *78
-                reached: 1
-                exchanges: *27
-                endings: *28
-                logs: {}
-                state:
-                  clock: {start: 1798793189.263993, length: 0.8570632934570312}
+                  clock: {start: 1798831360.20001, length: 0.9949460029602051}
                   changes:
                   - *19
                   - *20
@@ -481,40 +500,22 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *61
-                  states: [[[Absent], [{Expiring: 2986}]], [[{Expiring: 9919}], [{Expiring: 9892}]], [[Absent], [{Expiring: 2993}]], [[{Expiring: 9920}], [{Expiring: 9903}]], [[{Expiring: 9860}], [{Expiring: 9836}]], [[{Expiring: 9808}], [{Expiring: 9791}]], [[{Expiring: 9765}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2961}]], [[Absent], [{Expiring: 2971}]], [[{Expiring: 9900}], [{Expiring: 9880}]], [[{Expiring: 9860}], [{Expiring: 9844}]], [[{Expiring: 9824}], [{Expiring: 9804}]], [[{Expiring: 9781}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
-          - trial: {plan: &79 {order: [A, B], pauses: [*16, *10], swaps_workers: false}, conditions: *61, is_replay: false}
+          - trial: {plan: &81 {order: [A, B], pauses: [*35, *55], swaps_workers: false}, conditions: *61, is_replay: false}
             run:
               Ok:
-                plan: *79
+                plan: *81
                 fault: null
-                steps:
-                - *29
-                - *30
-                - *31
-                - *32
-                - *33
-                - *51
-                - *63
-                - *52
-                - *69
-                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {LockExpired: A}, {Answered: 5}, {Paused: 6}, {Answered: 4}, {Ended: A}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Ended: B}]
-                trace:
-                - *34
-                - *64
-                - *65
-                - *80
-                - [*66, 5]
-                - [*81, 4]
-                - [*82, 6]
-                - *83
-                - *84
-                reached: 2
+                steps: *82
+                events: *83
+                trace: *84
+                reached: 1
                 exchanges: *27
                 endings: *28
                 logs: {}
                 state:
-                  clock: {start: 1798793190.283631, length: 1.2963073253631592}
+                  clock: {start: 1798831361.2798953, length: 1.1853582859039307}
                   changes:
                   - *19
                   - *20
@@ -528,11 +529,112 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *61
-                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9892}], [{Expiring: 9857}]], [[{Expiring: 9852}], [{Expiring: 9837}]], [[{Expiring: 9816}], [{Expiring: 9788}]], [[Absent], [{Expiring: 2976}]], [[{Expiring: 9800}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2980}]], [[{Expiring: 9816}], [{Expiring: 9779}]], [[Absent], [{Expiring: 2966}]], [[{Expiring: 9879}], [{Expiring: 9871}]], [[{Expiring: 9826}], [{Expiring: 9793}]], [[{Expiring: 9776}], [{Expiring: 9760}]], [[{Expiring: 9728}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+            has_references: false
+          - trial: {plan: *45, conditions: &85 {keys: [[0, !bytes ":1:shop:item"]], expiring: [], is_real_time: false, denial: {key: 0, failure: Timeout}}, is_replay: false}
+            run:
+              Ok:
+                plan: *45
+                fault: null
+                steps: *46
+                events: *47
+                trace: *48
+                reached: 1
+                exchanges: *49
+                endings: *50
+                logs: {}
+                state:
+                  clock: {start: 1798831362.695125, length: 0.9256093502044678}
+                  changes:
+                  - *19
+                  - *20
+                  - {table: *21, row: ["19", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *22
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *85
+                  states: [[[Absent], [{Expiring: 2998}]], [[{Expiring: 15981}], [{Expiring: 15963}]], [[{Expiring: 15933}], [{Expiring: 15893}]], [[{Expiring: 15853}], [{Expiring: 15825}]], [[{Expiring: 15782}], [{Expiring: 15777}]], [[{Expiring: 15737}], [Absent]]]
+            has_references: false
+          - trial: {plan: *45, conditions: &86 {keys: [[0, !bytes ":1:shop:item"]], expiring: [], is_real_time: false, denial: {key: 0, failure: Error}}, is_replay: false}
+            run:
+              Ok:
+                plan: *45
+                fault: null
+                steps:
+                - *29
+                - *30
+                - {slot: B, statement: *2, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Error: {message: locklab_source_probe, conflict: null}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: Reject, overlaps_job: false, follows_response: false}
+                - *31
+                - *32
+                - *33
+                events: *47
+                trace: *48
+                reached: 1
+                exchanges: &87 [*36, {slot: B, request: POST /django_guarded, status: 500, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>500 Internal Server Error</title>\n<h1>Internal Server Error</h1>\n<p>The server encountered an internal error and was unable to complete your request. Either the server is overloaded or there is an error in the application.</p>\n"}]
+                endings: &88 {A: *18, B: {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 500\n"}}
+                logs:
+                  B: "[2027-01-01 19:22:44,218] ERROR in app: Exception on /django_guarded [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 155, in view\n    with lock():\n  File \"/usr/lib/python3.11/contextlib.py\", line 137, in __enter__\n    return next(self.gen)\n           ^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 108, in django_lock\n    require(cache.add(KEY, \"taken\", TTL))\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/django/core/cache/backends/redis.py\", line 184, in add\n    return self._cache.add(key, value, self.get_backend_timeout(timeout))\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/django/core/cache/backends/redis.py\", line 96, in add\n    return bool(client.set(key, value, ex=timeout, nx=True))\n                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1437, in read_response\n    raise response\nredis.exceptions.ResponseError: REJECTED locklab_source_probe\n127.0.0.1 - - [01/Jan/2027 19:22:44] \"\e[35m\e[1mPOST /django_guarded HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798831363.808389, length: 0.7792811393737793}
+                  changes:
+                  - *19
+                  - *20
+                  - {table: *21, row: ["20", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *22
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *86
+                  states: [[[Absent], [{Expiring: 2991}]], [[{Expiring: 15983}], [{Expiring: 15975}]], [[{Expiring: 15904}], [{Expiring: 15886}]], [[{Expiring: 15868}], [{Expiring: 15850}]], [[{Expiring: 15840}], [{Expiring: 15828}]], [[{Expiring: 15808}], [Absent]]]
+            has_references: false
+          - trial: {plan: *45, conditions: &89 {keys: [[0, !bytes ":1:shop:item"]], expiring: [], is_real_time: false, denial: {key: 0, failure: Disconnect}}, is_replay: false}
+            run:
+              Ok:
+                plan: *45
+                fault: null
+                steps:
+                - *29
+                - *30
+                - {slot: B, statement: *2, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
+                - *31
+                - *32
+                - *33
+                events: *47
+                trace: *48
+                reached: 1
+                exchanges: *87
+                endings: *88
+                logs:
+                  B: "[2027-01-01 19:22:45,059] ERROR in app: Exception on /django_guarded [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 155, in view\n    with lock():\n  File \"/usr/lib/python3.11/contextlib.py\", line 137, in __enter__\n    return next(self.gen)\n           ^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 108, in django_lock\n    require(cache.add(KEY, \"taken\", TTL))\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/django/core/cache/backends/redis.py\", line 184, in add\n    return self._cache.add(key, value, self.get_backend_timeout(timeout))\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/django/core/cache/backends/redis.py\", line 96, in add\n    return bool(client.set(key, value, ex=timeout, nx=True))\n                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 132, in call_with_retry\n    raise error\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1407, in read_response\n    response = self._parser.read_response(\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 238, in read_response\n    self.read_from_socket(timeout=timeout)\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 194, in read_from_socket\n    raise ConnectionError(SERVER_CLOSED_CONNECTION_ERROR)\nredis.exceptions.ConnectionError: Connection closed by server.\n127.0.0.1 - - [01/Jan/2027 19:22:45] \"\e[35m\e[1mPOST /django_guarded HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798831364.6946042, length: 0.5636308193206787}
+                  changes:
+                  - *19
+                  - *20
+                  - {table: *21, row: ["21", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *22
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *89
+                  states: [[[Absent], [{Expiring: 2989}]], [[{Expiring: 15986}], [{Expiring: 15984}]], [[{Expiring: 15970}], [{Expiring: 15963}]], [[{Expiring: 15958}], [{Expiring: 15956}]], [[{Expiring: 15956}], [{Expiring: 15955}]], [[{Expiring: 15950}], [Absent]]]
             has_references: false
         sources:
-          "0": {was_tried: true, traces: [[*13, [{file: shop.py, line: 108, function: django_lock, is_package: false}, &85 {file: shop.py, line: 155, function: view, is_package: false}]]], naming_table: []}
-          "7": {was_tried: true, traces: [[*16, [{file: shop.py, line: 112, function: django_lock, is_package: false}, *85]]], naming_table: []}
+          "0": {was_tried: true, traces: [[*13, [{file: shop.py, line: 108, function: django_lock, is_package: false}, &90 {file: shop.py, line: 155, function: view, is_package: false}]]], naming_table: []}
+          "3": {was_tried: true, traces: [[*16, [{file: shop.py, line: 112, function: django_lock, is_package: false}, *90]]], naming_table: []}
         failure: null
   unchecked: []
   independent: []

@@ -31,16 +31,16 @@ Checked:
         - &36 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &37 {slot: A, statement: &4 {Redis: {name: DEL, text: 'DEL :1:shop:item', arguments: [!bytes ":1:shop:item"], keys: [[DEL, !bytes ":1:shop:item"]], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &53 {slot: B, statement: *2, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - &82 {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: &10 {Rows: {columns: [stock], first: ["0"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &67 {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: &10 {Rows: {columns: [stock], first: ["0"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &54 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &55 {slot: B, statement: *4, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: &27 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
         trace: &28
         - &38 [{id: &15 {actor: A, label: 2709275101, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
         - &39 [{id: &16 {actor: A, label: 3463327077, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &70 [{id: &31 {actor: A, label: 3930722962, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - &71 [{id: &40 {actor: A, label: 2716631783, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - &84 [{id: &17 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
+        - &68 [{id: &31 {actor: A, label: 3930722962, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - &69 [{id: &40 {actor: A, label: 2716631783, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - &70 [{id: &17 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
         - [{id: &18 {actor: A, label: 2868123070, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 5]
         - [{id: &11 {actor: B, label: 2709275101, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
         - [{id: &12 {actor: B, label: 3463327077, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 7]
@@ -51,7 +51,7 @@ Checked:
         endings: &30 {A: &20 {has_succeeded: true, exit: {Code: 0}, stdout: sold, stderr: ""}, B: &19 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 410\n"}}
         logs: {}
         state:
-          clock: {start: 1798794953.871828, length: 0.9738397598266602}
+          clock: {start: 1798831309.1989095, length: 0.6298999786376953}
           changes:
           - &21
             table: &5 {name: items, columns: [&6 {name: id, is_key: true, data_type: "", is_generated: false}, {name: stock, is_key: false, data_type: "", is_generated: false}, {name: fence, is_key: false, data_type: "", is_generated: false}], quoted: public.items, is_view: false}
@@ -66,7 +66,7 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &24 [12470, 13313, 16086, 19217, 33043, 33393, 33701, 33799, 36111, 37023, 37647, 37927, 38571, 39127, 39171, 39499, 41033, 43633, 43733, 45015, 45069, 45277]
+          ports: &24 [12263, 15744, 20138, 23427, 33343, 33345, 33947, 34487, 34571, 36983, 37025, 38713, 40011, 41061, 41929, 42995, 45359, 45381, 45583, 45701, 46099, 46707]
           delay_queues: []
           has_unread_keys: false
       - plan: {order: [B, A], pauses: [], swaps_workers: false}
@@ -99,7 +99,7 @@ Checked:
         endings: &64 {A: *19, B: *20}
         logs: {}
         state:
-          clock: {start: 1798794955.0038917, length: 0.8789956569671631}
+          clock: {start: 1798831309.885986, length: 0.6972992420196533}
           changes:
           - *21
           - *22
@@ -121,7 +121,7 @@ Checked:
         endings: *30
         logs: {}
         state:
-          clock: {start: 1798794956.0040236, length: 0.7366244792938232}
+          clock: {start: 1798831310.6392856, length: 0.6463112831115723}
           changes:
           - *21
           - *22
@@ -137,9 +137,9 @@ Checked:
       entries:
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*31], swaps_workers: false}
+            plan: &85 {order: [A, B], pauses: [*31], swaps_workers: false}
             fault: null
-            steps:
+            steps: &86
             - *32
             - *33
             - *34
@@ -147,8 +147,8 @@ Checked:
             - *35
             - *36
             - *37
-            events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}]
-            trace:
+            events: &87 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}]
+            trace: &88
             - *38
             - *39
             - [&46 {id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 3]
@@ -161,7 +161,7 @@ Checked:
             endings: &52 {A: *20, B: {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
             logs: {}
             state:
-              clock: {start: 1798794956.8852973, length: 0.7193858623504639}
+              clock: {start: 1798831311.3567476, length: 0.39960741996765137}
               changes:
               - *21
               - *22
@@ -196,11 +196,11 @@ Checked:
             endings: *30
             logs: {}
             state:
-              clock: {start: 1798794963.9952815, length: 0.6935698986053467}
+              clock: {start: 1798831316.3923573, length: 0.28090548515319824}
               changes:
               - *21
               - *22
-              - {table: *23, row: ["15", "1"], count: 1}
+              - {table: *23, row: ["16", "1"], count: 1}
               calls: []
               violation: null
               keys: []
@@ -213,6 +213,7 @@ Checked:
           holder: A
           keys: [[0, !bytes ":1:shop:item"]]
           are_known: false
+          denied: [0]
           runs:
           - trial: {plan: *25, conditions: &43 {keys: [[0, !bytes ":1:shop:item"]], expiring: [], is_real_time: false}, is_replay: false}
             run:
@@ -227,7 +228,7 @@ Checked:
                 endings: *30
                 logs: {}
                 state:
-                  clock: {start: 1798794960.8114204, length: 0.7094414234161377}
+                  clock: {start: 1798831313.5816076, length: 0.44045424461364746}
                   changes:
                   - *21
                   - *22
@@ -241,7 +242,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *43
-                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9953}], [{Expiring: 9943}]], [[{Expiring: 9928}], [{Expiring: 9916}]], [[{Expiring: 9906}], [{Expiring: 9896}]], [[{Expiring: 9886}], [{Expiring: 9881}]], [[{Expiring: 9865}], [Absent]], [[Absent], [{Expiring: 2992}]], [[{Expiring: 9892}], [{Expiring: 9868}]], [[{Expiring: 9861}], [{Expiring: 9846}]], [[{Expiring: 9830}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2998}]], [[{Expiring: 9910}], [{Expiring: 9900}]], [[{Expiring: 9894}], [{Expiring: 9880}]], [[{Expiring: 9872}], [{Expiring: 9869}]], [[{Expiring: 9862}], [{Expiring: 9862}]], [[{Expiring: 9858}], [Absent]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9960}], [{Expiring: 9950}]], [[{Expiring: 9948}], [{Expiring: 9947}]], [[{Expiring: 9937}], [Absent]]]
             has_references: false
           - trial: {plan: &44 {order: [A, B], pauses: [*16], swaps_workers: false}, conditions: *43, is_replay: false}
             run:
@@ -270,7 +271,7 @@ Checked:
                 endings: *52
                 logs: {}
                 state:
-                  clock: {start: 1798794961.5990732, length: 0.6989140510559082}
+                  clock: {start: 1798831314.0606494, length: 0.43271398544311523}
                   changes:
                   - *21
                   - *22
@@ -284,7 +285,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *43
-                  states: [[[Absent], [{Expiring: 2997}]], [[{Expiring: 9789}], [{Expiring: 9776}]], [[{Expiring: 9720}], [{Expiring: 9695}]], [[{Expiring: 9686}], [{Expiring: 9668}]], [[{Expiring: 9664}], [{Expiring: 9644}]], [[{Expiring: 9634}], [{Expiring: 9628}]], [[{Expiring: 9601}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9845}], [{Expiring: 9838}]], [[{Expiring: 9814}], [{Expiring: 9787}]], [[{Expiring: 9782}], [{Expiring: 9750}]], [[{Expiring: 9742}], [{Expiring: 9739}]], [[{Expiring: 9735}], [{Expiring: 9733}]], [[{Expiring: 9718}], [Absent]]]
             has_references: false
           - trial: {plan: *44, conditions: &65 {keys: [[0, !bytes ":1:shop:item"]], expiring: [0], is_real_time: false}, is_replay: false}
             run:
@@ -295,9 +296,9 @@ Checked:
                 - *32
                 - {slot: A, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *10, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *53
-                - &67 {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *7, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - &68 {slot: B, statement: *8, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - &69 {slot: B, statement: *9, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - &72 {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *7, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - &73 {slot: B, statement: *8, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - &74 {slot: B, statement: *9, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *54
                 - *55
                 - *36
@@ -306,8 +307,8 @@ Checked:
                 trace:
                 - *38
                 - *56
-                - [&72 {id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-                - [&73 {id: *57, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+                - [&76 {id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+                - [&77 {id: *57, position: 1, pauses_before: 1, is_uncontended: false}, 4]
                 - [{id: *58, position: 1, pauses_before: 1, is_uncontended: false}, 5]
                 - [{id: *13, position: 1, pauses_before: 1, is_uncontended: false}, 6]
                 - [{id: *14, position: 1, pauses_before: 1, is_uncontended: false}, 7]
@@ -319,7 +320,7 @@ Checked:
                 endings: *64
                 logs: {}
                 state:
-                  clock: {start: 1798794962.3775501, length: 0.6349787712097168}
+                  clock: {start: 1798831314.536923, length: 0.33982205390930176}
                   changes:
                   - *21
                   - *22
@@ -333,51 +334,46 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *65
-                  states: [[[Absent], [{Expiring: 2987}]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9957}], [{Expiring: 9950}]], [[{Expiring: 9943}], [{Expiring: 9920}]], [[{Expiring: 9913}], [{Expiring: 9907}]], [[{Expiring: 9898}], [{Expiring: 9884}]], [[{Expiring: 9874}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2998}]], [[Absent], [{Expiring: 2998}]], [[{Expiring: 9933}], [{Expiring: 9930}]], [[{Expiring: 9927}], [{Expiring: 9919}]], [[{Expiring: 9916}], [{Expiring: 9910}]], [[{Expiring: 9908}], [{Expiring: 9904}]], [[{Expiring: 9892}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
-          - trial: {plan: &66 {order: [A, B], pauses: [*17], swaps_workers: false}, conditions: *65, is_replay: false}
+          - trial: {plan: &66 {order: [A, B], pauses: [*18, *12], swaps_workers: false}, conditions: *65, is_replay: false}
             run:
               Ok:
                 plan: *66
                 fault: null
-                steps: &76
+                steps:
                 - *32
                 - *33
                 - *34
                 - *35
                 - *36
+                - *37
                 - *53
                 - *67
-                - *68
-                - *37
-                - *69
                 - *54
-                - &83 {slot: B, statement: *4, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                events: &77 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {LockExpired: A}, {Answered: 5}, {Answered: 6}, {Waited: 7}, {Answered: 4}, {Answered: 7}, {Answered: 8}, {Ended: A}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Ended: B}]
-                trace: &78
+                - &75 {slot: B, statement: *4, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {LockExpired: A}, {Answered: 6}, {Paused: 7}, {Answered: 5}, {Ended: A}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
+                trace:
                 - *38
                 - *39
+                - *68
+                - *69
                 - *70
-                - *71
-                - &74 [*46, 5]
-                - [*72, 6]
-                - [*73, 7]
-                - &75 [*60, 4]
-                - [{id: *18, position: 0, pauses_before: 1, is_uncontended: false}, 8]
-                - [{id: *58, position: 1, pauses_before: 1, is_uncontended: true}, 9]
-                - [{id: *13, position: 1, pauses_before: 1, is_uncontended: true}, 10]
-                - [{id: *14, position: 1, pauses_before: 1, is_uncontended: true}, 11]
-                reached: 1
-                exchanges: &79 [*41, *63]
-                endings: &80 {A: *20, B: *20}
+                - [*46, 6]
+                - [{id: *18, position: 0, pauses_before: 2, is_uncontended: false}, 5]
+                - [{id: *12, position: 1, pauses_before: 2, is_uncontended: true}, 7]
+                - [{id: *13, position: 1, pauses_before: 2, is_uncontended: true}, 8]
+                - [{id: *14, position: 1, pauses_before: 2, is_uncontended: true}, 9]
+                reached: 2
+                exchanges: *29
+                endings: *30
                 logs: {}
                 state:
-                  clock: {start: 1798794963.0487723, length: 0.8658874034881592}
+                  clock: {start: 1798831314.8989193, length: 0.8180768489837646}
                   changes:
                   - *21
                   - *22
                   - {table: *23, row: ["13", "1"], count: 1}
-                  - {table: *23, row: ["14", "1"], count: 1}
                   calls: []
                   violation: null
                   keys: []
@@ -387,12 +383,66 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *65
-                  states: [[[Absent], [{Expiring: 2998}]], [[{Expiring: 9897}], [{Expiring: 9885}]], [[{Expiring: 9860}], [{Expiring: 9829}]], [[{Expiring: 9816}], [{Expiring: 9800}]], [[Absent], [{Expiring: 2968}]], [[{Expiring: 9962}], [{Expiring: 9960}]], [[{Expiring: 9957}], [{Expiring: 9951}]], [[{Expiring: 9937}], [{Expiring: 9921}]], [[{Expiring: 9907}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
-            has_references: true
-          - trial: {plan: *66, conditions: *43, is_replay: false}
+                  states: [[[Absent], [{Expiring: 2998}]], [[{Expiring: 9891}], [{Expiring: 9875}]], [[{Expiring: 9867}], [{Expiring: 9859}]], [[{Expiring: 9842}], [{Expiring: 9829}]], [[{Expiring: 9825}], [{Expiring: 9823}]], [[Absent], [{Expiring: 2994}]], [[{Expiring: 9877}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+            has_references: false
+          - trial: {plan: &71 {order: [A, B], pauses: [*17], swaps_workers: false}, conditions: *65, is_replay: false}
             run:
               Ok:
-                plan: *66
+                plan: *71
+                fault: null
+                steps: &80
+                - *32
+                - *33
+                - *34
+                - *35
+                - *36
+                - *53
+                - *72
+                - *73
+                - *37
+                - *74
+                - *54
+                - *75
+                events: &81 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {LockExpired: A}, {Answered: 5}, {Answered: 6}, {Waited: 7}, {Answered: 4}, {Answered: 7}, {Answered: 8}, {Ended: A}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Ended: B}]
+                trace: &82
+                - *38
+                - *39
+                - *68
+                - *69
+                - &78 [*46, 5]
+                - [*76, 6]
+                - [*77, 7]
+                - &79 [*60, 4]
+                - [{id: *18, position: 0, pauses_before: 1, is_uncontended: false}, 8]
+                - [{id: *58, position: 1, pauses_before: 1, is_uncontended: true}, 9]
+                - [{id: *13, position: 1, pauses_before: 1, is_uncontended: true}, 10]
+                - [{id: *14, position: 1, pauses_before: 1, is_uncontended: true}, 11]
+                reached: 1
+                exchanges: &83 [*41, *63]
+                endings: &84 {A: *20, B: *20}
+                logs: {}
+                state:
+                  clock: {start: 1798831315.7541366, length: 0.6008973121643066}
+                  changes:
+                  - *21
+                  - *22
+                  - {table: *23, row: ["14", "1"], count: 1}
+                  - {table: *23, row: ["15", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *24
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *65
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9953}], [{Expiring: 9933}]], [[{Expiring: 9928}], [{Expiring: 9916}]], [[{Expiring: 9915}], [{Expiring: 9905}]], [[Absent], [{Expiring: 2999}]], [[{Expiring: 9892}], [{Expiring: 9868}]], [[{Expiring: 9854}], [{Expiring: 9834}]], [[{Expiring: 9810}], [{Expiring: 9786}]], [[{Expiring: 9778}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+            has_references: true
+          - trial: {plan: *71, conditions: *43, is_replay: false}
+            run:
+              Ok:
+                plan: *71
                 fault: null
                 steps:
                 - *32
@@ -406,21 +456,21 @@ Checked:
                 trace:
                 - *38
                 - *39
-                - *70
-                - *71
-                - *74
-                - *75
+                - *68
+                - *69
+                - *78
+                - *79
                 - *50
                 reached: 1
                 exchanges: *51
                 endings: *52
                 logs: {}
                 state:
-                  clock: {start: 1798794964.8158143, length: 0.6855006217956543}
+                  clock: {start: 1798831316.7671208, length: 0.3349614143371582}
                   changes:
                   - *21
                   - *22
-                  - {table: *23, row: ["16", "1"], count: 1}
+                  - {table: *23, row: ["17", "1"], count: 1}
                   calls: []
                   violation: null
                   keys: []
@@ -430,75 +480,26 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *43
-                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9920}], [{Expiring: 9893}]], [[{Expiring: 9886}], [{Expiring: 9867}]], [[{Expiring: 9836}], [{Expiring: 9831}]], [[{Expiring: 9662}], [{Expiring: 9662}]], [[{Expiring: 9625}], [{Expiring: 9612}]], [[{Expiring: 9578}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2992}]], [[{Expiring: 9946}], [{Expiring: 9944}]], [[{Expiring: 9930}], [{Expiring: 9922}]], [[{Expiring: 9905}], [{Expiring: 9892}]], [[{Expiring: 9803}], [{Expiring: 9799}]], [[{Expiring: 9793}], [{Expiring: 9789}]], [[{Expiring: 9786}], [Absent]]]
             has_references: false
-          - trial: {plan: *66, conditions: *65, is_replay: true}
+          - trial: {plan: *71, conditions: *65, is_replay: true}
             run:
               Ok:
-                plan: *66
+                plan: *71
                 fault: null
-                steps: *76
-                events: *77
-                trace: *78
+                steps: *80
+                events: *81
+                trace: *82
                 reached: 1
-                exchanges: *79
-                endings: *80
+                exchanges: *83
+                endings: *84
                 logs: {}
                 state:
-                  clock: {start: 1798794965.5717196, length: 0.9040453433990479}
+                  clock: {start: 1798831317.1331818, length: 0.6046960353851318}
                   changes:
                   - *21
                   - *22
-                  - {table: *23, row: ["17", "1"], count: 1}
                   - {table: *23, row: ["18", "1"], count: 1}
-                  calls: []
-                  violation: null
-                  keys: []
-                  expired_keys: []
-                  ports: *24
-                  delay_queues: []
-                  has_unread_keys: false
-                lock_watch:
-                  conditions: *65
-                  states: [[[Absent], [{Expiring: 2997}]], [[{Expiring: 9910}], [{Expiring: 9899}]], [[{Expiring: 9879}], [{Expiring: 9858}]], [[{Expiring: 9854}], [{Expiring: 9851}]], [[Absent], [{Expiring: 2976}]], [[{Expiring: 9907}], [{Expiring: 9901}]], [[{Expiring: 9879}], [{Expiring: 9856}]], [[{Expiring: 9827}], [{Expiring: 9823}]], [[{Expiring: 9799}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
-            has_references: true
-          - trial: {plan: &81 {order: [A, B], pauses: [*18, *12], swaps_workers: false}, conditions: *65, is_replay: false}
-            run:
-              Ok:
-                plan: *81
-                fault: null
-                steps:
-                - *32
-                - *33
-                - *34
-                - *35
-                - *36
-                - *37
-                - *53
-                - *82
-                - *54
-                - *83
-                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {LockExpired: A}, {Answered: 6}, {Paused: 7}, {Answered: 5}, {Ended: A}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
-                trace:
-                - *38
-                - *39
-                - *70
-                - *71
-                - *84
-                - [*46, 6]
-                - [{id: *18, position: 0, pauses_before: 2, is_uncontended: false}, 5]
-                - [{id: *12, position: 1, pauses_before: 2, is_uncontended: true}, 7]
-                - [{id: *13, position: 1, pauses_before: 2, is_uncontended: true}, 8]
-                - [{id: *14, position: 1, pauses_before: 2, is_uncontended: true}, 9]
-                reached: 2
-                exchanges: *29
-                endings: *30
-                logs: {}
-                state:
-                  clock: {start: 1798794966.5837305, length: 0.9962987899780273}
-                  changes:
-                  - *21
-                  - *22
                   - {table: *23, row: ["19", "1"], count: 1}
                   calls: []
                   violation: null
@@ -509,15 +510,118 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *65
-                  states: [[[Absent], [{Expiring: 2952}]], [[{Expiring: 9855}], [{Expiring: 9853}]], [[{Expiring: 9845}], [{Expiring: 9833}]], [[{Expiring: 9829}], [{Expiring: 9828}]], [[{Expiring: 9819}], [{Expiring: 9809}]], [[Absent], [{Expiring: 2988}]], [[{Expiring: 9952}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2995}]], [[{Expiring: 9938}], [{Expiring: 9932}]], [[{Expiring: 9931}], [{Expiring: 9920}]], [[{Expiring: 9918}], [{Expiring: 9902}]], [[Absent], [{Expiring: 2995}]], [[{Expiring: 9907}], [{Expiring: 9899}]], [[{Expiring: 9896}], [{Expiring: 9887}]], [[{Expiring: 9837}], [{Expiring: 9830}]], [[{Expiring: 9826}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+            has_references: true
+          - trial: {plan: *85, conditions: &89 {keys: [[0, !bytes ":1:shop:item"]], expiring: [], is_real_time: false, denial: {key: 0, failure: Timeout}}, is_replay: false}
+            run:
+              Ok:
+                plan: *85
+                fault: null
+                steps: *86
+                events: *87
+                trace: *88
+                reached: 1
+                exchanges: *51
+                endings: *52
+                logs: {}
+                state:
+                  clock: {start: 1798831317.908333, length: 0.43991756439208984}
+                  changes:
+                  - *21
+                  - *22
+                  - {table: *23, row: ["20", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *24
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *89
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9931}], [{Expiring: 9913}]], [[{Expiring: 15985}], [{Expiring: 15984}]], [[{Expiring: 15952}], [{Expiring: 15936}]], [[{Expiring: 15929}], [{Expiring: 15923}]], [[{Expiring: 15922}], [{Expiring: 15922}]], [[{Expiring: 15912}], [Absent]]]
+            has_references: false
+          - trial: {plan: *85, conditions: &90 {keys: [[0, !bytes ":1:shop:item"]], expiring: [], is_real_time: false, denial: {key: 0, failure: Error}}, is_replay: false}
+            run:
+              Ok:
+                plan: *85
+                fault: null
+                steps:
+                - *32
+                - *33
+                - *34
+                - {slot: B, statement: *2, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Error: {message: locklab_source_probe, conflict: null}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: Reject, overlaps_job: false, follows_response: false}
+                - *35
+                - *36
+                - *37
+                events: *87
+                trace: *88
+                reached: 1
+                exchanges: &91 [*41, {slot: B, request: POST /django_only, status: 500, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>500 Internal Server Error</title>\n<h1>Internal Server Error</h1>\n<p>The server encountered an internal error and was unable to complete your request. Either the server is overloaded or there is an error in the application.</p>\n"}]
+                endings: &92 {A: *20, B: {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 500\n"}}
+                logs:
+                  B: "[2027-01-01 19:21:58,746] ERROR in app: Exception on /django_only [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 155, in view\n    with lock():\n  File \"/usr/lib/python3.11/contextlib.py\", line 137, in __enter__\n    return next(self.gen)\n           ^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 108, in django_lock\n    require(cache.add(KEY, \"taken\", TTL))\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/django/core/cache/backends/redis.py\", line 184, in add\n    return self._cache.add(key, value, self.get_backend_timeout(timeout))\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/django/core/cache/backends/redis.py\", line 96, in add\n    return bool(client.set(key, value, ex=timeout, nx=True))\n                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1437, in read_response\n    raise response\nredis.exceptions.ResponseError: REJECTED locklab_source_probe\n127.0.0.1 - - [01/Jan/2027 19:21:58] \"\e[35m\e[1mPOST /django_only HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798831318.3944345, length: 0.6637458801269531}
+                  changes:
+                  - *21
+                  - *22
+                  - {table: *23, row: ["21", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *24
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *90
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9930}], [{Expiring: 9924}]], [[{Expiring: 15976}], [{Expiring: 15963}]], [[{Expiring: 15887}], [{Expiring: 15876}]], [[{Expiring: 15867}], [{Expiring: 15859}]], [[{Expiring: 15852}], [{Expiring: 15840}]], [[{Expiring: 15830}], [Absent]]]
+            has_references: false
+          - trial: {plan: *85, conditions: &93 {keys: [[0, !bytes ":1:shop:item"]], expiring: [], is_real_time: false, denial: {key: 0, failure: Disconnect}}, is_replay: false}
+            run:
+              Ok:
+                plan: *85
+                fault: null
+                steps:
+                - *32
+                - *33
+                - *34
+                - {slot: B, statement: *2, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
+                - *35
+                - *36
+                - *37
+                events: *87
+                trace: *88
+                reached: 1
+                exchanges: *91
+                endings: *92
+                logs:
+                  B: "[2027-01-01 19:21:59,610] ERROR in app: Exception on /django_only [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 155, in view\n    with lock():\n  File \"/usr/lib/python3.11/contextlib.py\", line 137, in __enter__\n    return next(self.gen)\n           ^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 108, in django_lock\n    require(cache.add(KEY, \"taken\", TTL))\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/django/core/cache/backends/redis.py\", line 184, in add\n    return self._cache.add(key, value, self.get_backend_timeout(timeout))\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/django/core/cache/backends/redis.py\", line 96, in add\n    return bool(client.set(key, value, ex=timeout, nx=True))\n                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 132, in call_with_retry\n    raise error\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1407, in read_response\n    response = self._parser.read_response(\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 238, in read_response\n    self.read_from_socket(timeout=timeout)\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 194, in read_from_socket\n    raise ConnectionError(SERVER_CLOSED_CONNECTION_ERROR)\nredis.exceptions.ConnectionError: Connection closed by server.\n127.0.0.1 - - [01/Jan/2027 19:21:59] \"\e[35m\e[1mPOST /django_only HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798831319.1623666, length: 0.7421441078186035}
+                  changes:
+                  - *21
+                  - *22
+                  - {table: *23, row: ["22", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *24
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *93
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9903}], [{Expiring: 9865}]], [[{Expiring: 15986}], [{Expiring: 15978}]], [[{Expiring: 15921}], [{Expiring: 15901}]], [[{Expiring: 15893}], [{Expiring: 15890}]], [[{Expiring: 15885}], [{Expiring: 15874}]], [[{Expiring: 15864}], [Absent]]]
             has_references: false
         sources:
-          "0": {was_tried: true, traces: [[*15, [{file: shop.py, line: 108, function: django_lock, is_package: false}, &86 {file: shop.py, line: 155, function: view, is_package: false}]]], naming_table: []}
-          "3":
+          "0": {was_tried: true, traces: [[*15, [{file: shop.py, line: 108, function: django_lock, is_package: false}, &94 {file: shop.py, line: 155, function: view, is_package: false}]]], naming_table: []}
+          "3": {was_tried: true, traces: [[*18, [{file: shop.py, line: 112, function: django_lock, is_package: false}, *94]]], naming_table: []}
+          "4":
             was_tried: true
-            traces: [[*31, [&85 {file: shop.py, line: 57, function: unguarded, is_package: false}, {file: shop.py, line: 156, function: view, is_package: false}]]]
-            naming_table: [[3930722962, *85]]
-          "6": {was_tried: true, traces: [[*18, [{file: shop.py, line: 112, function: django_lock, is_package: false}, *86]]], naming_table: []}
+            traces: [[*16, [&96 {file: shop.py, line: 43, function: stock, is_package: false}, &97 {file: shop.py, line: 53, function: unguarded, is_package: false}, &95 {file: shop.py, line: 156, function: view, is_package: false}]], [*31, [&98 {file: shop.py, line: 57, function: unguarded, is_package: false}, *95]]]
+            naming_table: [[3463327077, *96], [3463327077, *97], [3930722962, *98]]
         failure: null
   unchecked: []
   independent: []

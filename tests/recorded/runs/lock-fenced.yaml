@@ -24,25 +24,25 @@ Checked:
       - plan: &29 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 1d63e6435d4b4d9c8aa\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1d63e6435d4b4d9c8aa15e3f45b6183f", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item c31898940b044b8aa4a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c31898940b044b8aa4a92ea629c14ad2', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &30 {slot: A, statement: &2 {Redis: {name: INCRBY, text: 'INCRBY shop:fence 1', arguments: [!bytes 'shop:fence', [49]], keys: [[INCRBY, !bytes 'shop:fence']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &31 {slot: A, statement: &6 {Sql: [[UPDATE items SET fence = $1 WHERE id = 2 AND fence < $2, ["1", "1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &32 {slot: A, statement: &3 {Sql: [[SELECT stock FROM items WHERE id = $1, ["2"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &7 {Rows: {columns: [stock], first: ["5"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &33 {slot: A, statement: &8 {Sql: [['UPDATE items SET stock = $1, fence = $2 WHERE id = 2 AND fence <= $3', ["4", "1", "1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 1d63e6435d4b4d9c8aa\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "1d63e6435d4b4d9c8aa15e3f45b6183f"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 48529a0bc7584e7395e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "48529a0bc7584e7395e53a02b4545244", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c31898940b044b8aa4a\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c31898940b044b8aa4a92ea629c14ad2'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 392b8e21fbc74c03bfa\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "392b8e21fbc74c03bfa86cdfcfd2ff2a", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &34 {slot: B, statement: *2, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "2"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &35 {slot: B, statement: &9 {Sql: [[UPDATE items SET fence = $1 WHERE id = 2 AND fence < $2, ["2", "2"]]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &36 {slot: B, statement: *3, preamble: [], session: {Sql: 4}, stage: Delivered, reply: &10 {Rows: {columns: [stock], first: ["4"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &37 {slot: B, statement: &11 {Sql: [['UPDATE items SET stock = $1, fence = $2 WHERE id = 2 AND fence <= $3', ["3", "2", "2"]]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 48529a0bc7584e7395e\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "48529a0bc7584e7395e53a02b4545244"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 392b8e21fbc74c03bfa\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "392b8e21fbc74c03bfa86cdfcfd2ff2a"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: &38 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Ended: B}]
         trace: &39
         - &42 [{id: &18 {actor: A, label: 2982580327, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
         - &43 [{id: &19 {actor: A, label: 1037759360, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
         - &44 [{id: &20 {actor: A, label: 4103357506, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
         - &45 [{id: &21 {actor: A, label: 3463327077, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - &96 [{id: &22 {actor: A, label: 3272511957, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
+        - &67 [{id: &22 {actor: A, label: 3272511957, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
         - [{id: &23 {actor: A, label: 3734284756, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 5]
         - [{id: &12 {actor: B, label: 2982580327, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
         - [{id: &13 {actor: B, label: 1037759360, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 7]
@@ -55,7 +55,7 @@ Checked:
         endings: &26 {A: &4 {has_succeeded: true, exit: {Code: 0}, stdout: sold, stderr: ""}, B: *4}
         logs: {}
         state:
-          clock: {start: 1798793309.7610996, length: 0.6355960369110107}
+          clock: {start: 1798831444.989728, length: 0.2743246555328369}
           changes: &27
           - table: &5 {name: items, columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: stock, is_key: false, data_type: "", is_generated: false}, {name: fence, is_key: false, data_type: "", is_generated: false}], quoted: public.items, is_view: false}
             row: ["2", "3", "2"]
@@ -68,24 +68,24 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &28 [18943, 22605, 24335, 25432, 36089, 36377, 36411, 36441, 36529, 36595, 36771, 37965, 37987, 40321, 40605, 43085, 43595, 43631, 43703, 43729, 44289, 45825]
+          ports: &28 [14736, 17074, 23912, 27226, 32785, 33699, 34199, 36251, 36475, 36763, 37317, 37659, 41125, 41343, 41993, 42075, 42115, 42393, 44545, 44775, 44777, 45945]
           delay_queues: []
           has_unread_keys: false
       - plan: {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 8153ee7b0a204d7eb17\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8153ee7b0a204d7eb17234ec692823bd", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 00f392b5771a43e0b20\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "00f392b5771a43e0b205d89c8a06b73d", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &49 {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &50 {slot: B, statement: *6, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &51 {slot: B, statement: *3, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *7, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &52 {slot: B, statement: *8, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 8153ee7b0a204d7eb17\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "8153ee7b0a204d7eb17234ec692823bd"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 864fc6c44dae4d10a2b\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "864fc6c44dae4d10a2b2daa9fdda2274", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 00f392b5771a43e0b20\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "00f392b5771a43e0b205d89c8a06b73d"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item be8750d1681d4971928\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'be8750d1681d4971928e23f458cfc3f4', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *2, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "2"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *9, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *3, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *10, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *11, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 864fc6c44dae4d10a2b\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "864fc6c44dae4d10a2b2daa9fdda2274"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item be8750d1681d4971928\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'be8750d1681d4971928e23f458cfc3f4'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Ended: A}]
         trace:
         - [{id: *12, position: 0, pauses_before: 0, is_uncontended: false}, 0]
@@ -105,7 +105,7 @@ Checked:
         endings: *26
         logs: {}
         state:
-          clock: {start: 1798793310.4521675, length: 0.34872937202453613}
+          clock: {start: 1798831445.2931051, length: 0.42171311378479004}
           changes: *27
           calls: []
           violation: null
@@ -117,18 +117,18 @@ Checked:
       - plan: *29
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 9683ba2839f44c06a19\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "9683ba2839f44c06a196bccb7609de94", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 046895b9a44e4e11b42\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "046895b9a44e4e11b423bbfa19a3fbdb", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *30
         - *31
         - *32
         - *33
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 9683ba2839f44c06a19\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "9683ba2839f44c06a196bccb7609de94"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 13c30f2fedb5472b846\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "13c30f2fedb5472b846e8df068f255d5", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 046895b9a44e4e11b42\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "046895b9a44e4e11b423bbfa19a3fbdb"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item fccd01ccb51847db9f0\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'fccd01ccb51847db9f0d1faa80be4ae9', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *34
         - *35
         - *36
         - *37
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 13c30f2fedb5472b846\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "13c30f2fedb5472b846e8df068f255d5"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item fccd01ccb51847db9f0\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'fccd01ccb51847db9f0d1faa80be4ae9'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: *38
         trace: *39
         reached: 0
@@ -136,7 +136,7 @@ Checked:
         endings: *26
         logs: {}
         state:
-          clock: {start: 1798793310.818831, length: 0.19343233108520508}
+          clock: {start: 1798831445.7816951, length: 0.43791747093200684}
           changes: *27
           calls: []
           violation: null
@@ -152,12 +152,12 @@ Checked:
           plan: {order: [A], pauses: [], swaps_workers: false}
           fault: null
           steps:
-          - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 568b6bed7e1d4996a75\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "568b6bed7e1d4996a7548c7620de8b82", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 6a443d2044d64b13a34\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6a443d2044d64b13a34c6d3e7a7be1b8", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
           - *30
           - *31
           - *32
           - *33
-          - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 568b6bed7e1d4996a75\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "568b6bed7e1d4996a7548c7620de8b82"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 6a443d2044d64b13a34\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "6a443d2044d64b13a34c6d3e7a7be1b8"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
           events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}]
           trace:
           - [{id: *18, position: 0, pauses_before: 0, is_uncontended: true}, 0]
@@ -171,7 +171,7 @@ Checked:
           endings: {A: *4}
           logs: {}
           state:
-            clock: {start: 1798793311.4884384, length: 0.1768648624420166}
+            clock: {start: 1798831447.073435, length: 0.26335620880126953}
             changes: &46
             - table: *5
               row: ["2", "4", "1"]
@@ -186,31 +186,31 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &66 {order: [A, B], pauses: [*22], swaps_workers: false}
+            plan: &68 {order: [A, B], pauses: [*22], swaps_workers: false}
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 96a67bbd93b84e8db5c\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "96a67bbd93b84e8db5c78ebb2667f2b2", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 8b32b3f3f1904f5f98b\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8b32b3f3f1904f5f98bfcee0155cd2f3", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *30
             - *31
             - *32
             - *33
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 01cc5fd700e045e2b9e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "01cc5fd700e045e2b9e8e17b184f74e9", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 96a67bbd93b84e8db5c\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "96a67bbd93b84e8db5c78ebb2667f2b2"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 1fd6a6d1edac40b4bed\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1fd6a6d1edac40b4bedb21b348adee26", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 8b32b3f3f1904f5f98b\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "8b32b3f3f1904f5f98bfcee0155cd2f3"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {Answered: 5}, {Ended: B}, {Answered: 4}, {Answered: 6}, {Ended: A}]
             trace:
             - *42
             - *43
             - *44
             - *45
-            - &67 [&55 {id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - &73 [&56 {id: *22, position: 0, pauses_before: 1, is_uncontended: true}, 4]
+            - &69 [&55 {id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - &75 [&56 {id: *22, position: 0, pauses_before: 1, is_uncontended: true}, 4]
             - &57 [&64 {id: *23, position: 0, pauses_before: 1, is_uncontended: true}, 6]
             reached: 1
             exchanges: &58 [*25, {slot: B, request: POST /fenced, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>409 Conflict</title>\n<h1>Conflict</h1>\n<p>A conflict happened while processing the request. The resource might have been modified while the request was being processed.</p>\n"}]
-            endings: &59 {A: *4, B: &75 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
+            endings: &59 {A: *4, B: &77 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
             logs: {}
             state:
-              clock: {start: 1798793311.0768332, length: 0.3455495834350586}
+              clock: {start: 1798831446.5075047, length: 0.4955737590789795}
               changes: *46
               calls: []
               violation: null
@@ -236,12 +236,12 @@ Checked:
             plan: {order: [B], pauses: [], swaps_workers: false}
             fault: null
             steps:
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 0c1d92e66e8941f6a18\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "0c1d92e66e8941f6a1867befe8df89d8", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 1f46a9c087f7456b83c\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1f46a9c087f7456b83c2fef84f8e25d8", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *49
             - *50
             - *51
             - *52
-            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 0c1d92e66e8941f6a18\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "0c1d92e66e8941f6a1867befe8df89d8"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 1f46a9c087f7456b83c\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "1f46a9c087f7456b83c2fef84f8e25d8"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}]
             trace:
             - [{id: *12, position: 0, pauses_before: 0, is_uncontended: true}, 0]
@@ -255,7 +255,7 @@ Checked:
             endings: {B: *4}
             logs: {}
             state:
-              clock: {start: 1798793316.5832345, length: 0.4619710445404053}
+              clock: {start: 1798831452.1355424, length: 0.2616233825683594}
               changes: *46
               calls: []
               violation: null
@@ -269,6 +269,7 @@ Checked:
           holder: A
           keys: [[0, !bytes 'shop:item']]
           are_known: false
+          denied: [0]
           runs:
           - trial: {plan: *29, conditions: &53 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false}, is_replay: false}
             run:
@@ -276,18 +277,18 @@ Checked:
                 plan: *29
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 45bcd73bf2c443f6adf\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "45bcd73bf2c443f6adf536cf54c645b8", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 70263ec3c67c4df782b\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "70263ec3c67c4df782b96867c1a34b3c", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *30
                 - *31
                 - *32
                 - *33
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 45bcd73bf2c443f6adf\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "45bcd73bf2c443f6adf536cf54c645b8"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item ab81c5f0c3d84d52a2a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ab81c5f0c3d84d52a2a3839611b1d42d', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 70263ec3c67c4df782b\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "70263ec3c67c4df782b96867c1a34b3c"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item adbc9af3f5194c94962\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'adbc9af3f5194c9496227b3b9e14797f', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *34
                 - *35
                 - *36
                 - *37
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item ab81c5f0c3d84d52a2a\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'ab81c5f0c3d84d52a2a3839611b1d42d'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item adbc9af3f5194c94962\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'adbc9af3f5194c9496227b3b9e14797f'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: *38
                 trace: *39
                 reached: 0
@@ -295,7 +296,7 @@ Checked:
                 endings: *26
                 logs: {}
                 state:
-                  clock: {start: 1798793313.487272, length: 0.5579586029052734}
+                  clock: {start: 1798831449.0928886, length: 0.6284852027893066}
                   changes: *27
                   calls: []
                   violation: null
@@ -306,7 +307,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *53
-                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9951}], [{Expiring: 9951}]], [[{Expiring: 9950}], [{Expiring: 9942}]], [[{Expiring: 9939}], [{Expiring: 9938}]], [[{Expiring: 9937}], [{Expiring: 9936}]], [[{Expiring: 9926}], [Absent]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9899}], [{Expiring: 9886}]], [[{Expiring: 9866}], [{Expiring: 9844}]], [[{Expiring: 9820}], [{Expiring: 9808}]], [[{Expiring: 9794}], [{Expiring: 9786}]], [[{Expiring: 9774}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9905}], [{Expiring: 9897}]], [[{Expiring: 9881}], [{Expiring: 9861}]], [[{Expiring: 9846}], [{Expiring: 9835}]], [[{Expiring: 9825}], [{Expiring: 9817}]], [[{Expiring: 9805}], [Absent]], [[Absent], [{Expiring: 2993}]], [[{Expiring: 9902}], [{Expiring: 9876}]], [[{Expiring: 9874}], [{Expiring: 9860}]], [[{Expiring: 9847}], [{Expiring: 9828}]], [[{Expiring: 9816}], [{Expiring: 9812}]], [[{Expiring: 9792}], [Absent]]]
             has_references: false
           - trial: {plan: &54 {order: [A, B], pauses: [*19], swaps_workers: false}, conditions: *53, is_replay: false}
             run:
@@ -314,15 +315,15 @@ Checked:
                 plan: *54
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 46595f91a16841f1ad1\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "46595f91a16841f1ad1f4512b66f9eaf", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 9ee7f67d92aa4823abe\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "9ee7f67d92aa4823abec0dae05851c3b", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *30
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 1d4b7ee3beb5474292c\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1d4b7ee3beb5474292c844566a726bac", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: *6, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *7, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: *8, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 46595f91a16841f1ad1\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "46595f91a16841f1ad1f4512b66f9eaf"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Ended: B}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}]
-                trace:
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 6b8eec73ea5640809e4\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6b8eec73ea5640809e49fbc58257639e", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - &100 {slot: A, statement: *6, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - &101 {slot: A, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *7, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - &102 {slot: A, statement: *8, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 9ee7f67d92aa4823abe\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "9ee7f67d92aa4823abec0dae05851c3b"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: &103 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Ended: B}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}]
+                trace: &104
                 - *42
                 - &60 [*55, 2]
                 - &61 [{id: *19, position: 0, pauses_before: 1, is_uncontended: true}, 1]
@@ -335,7 +336,7 @@ Checked:
                 endings: *59
                 logs: {}
                 state:
-                  clock: {start: 1798793314.0903792, length: 0.5344452857971191}
+                  clock: {start: 1798831449.763641, length: 0.3810596466064453}
                   changes: *46
                   calls: []
                   violation: null
@@ -346,7 +347,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *53
-                  states: [[[Absent], [{Expiring: 2998}]], [[{Expiring: 9915}], [{Expiring: 9908}]], [[{Expiring: 9881}], [{Expiring: 9871}]], [[{Expiring: 9857}], [{Expiring: 9835}]], [[{Expiring: 9828}], [{Expiring: 9806}]], [[{Expiring: 9800}], [{Expiring: 9799}]], [[{Expiring: 9772}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9853}], [{Expiring: 9853}]], [[{Expiring: 9828}], [{Expiring: 9826}]], [[{Expiring: 9825}], [{Expiring: 9801}]], [[{Expiring: 9790}], [{Expiring: 9779}]], [[{Expiring: 9778}], [{Expiring: 9770}]], [[{Expiring: 9764}], [Absent]]]
             has_references: false
           - trial: {plan: *54, conditions: &65 {keys: [[0, !bytes 'shop:item']], expiring: [0], is_real_time: false}, is_replay: false}
             run:
@@ -354,38 +355,38 @@ Checked:
                 plan: *54
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 895edfa1a44a4a3caae\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "895edfa1a44a4a3caae2c1af48e2a7e7", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 8068812ba0e94994b77\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8068812ba0e94994b7751dc3cd148e21", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - {slot: A, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "2"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item c9f4b62489e6463dbd5\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c9f4b62489e6463dbd5d5d21311f8f5c', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 95a56d345b1c47f7897\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "95a56d345b1c47f7897d458a1dcf4f8d", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - {slot: B, statement: *6, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - {slot: B, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *7, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - {slot: B, statement: *8, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c9f4b62489e6463dbd5\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c9f4b62489e6463dbd5d5d21311f8f5c'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 95a56d345b1c47f7897\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "95a56d345b1c47f7897d458a1dcf4f8d"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - {slot: A, statement: *9, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - {slot: A, statement: *3, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *10, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - {slot: A, statement: *11, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 895edfa1a44a4a3caae\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "895edfa1a44a4a3caae2c1af48e2a7e7"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 8068812ba0e94994b77\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "8068812ba0e94994b7751dc3cd148e21"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Paused: 1}, {LockExpired: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}, {Answered: 1}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Ended: A}]
                 trace:
                 - *42
                 - *60
-                - [&68 {id: *13, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-                - [&69 {id: *14, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-                - [&70 {id: *15, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-                - [&71 {id: *16, position: 1, pauses_before: 1, is_uncontended: false}, 6]
-                - [&72 {id: *17, position: 1, pauses_before: 1, is_uncontended: false}, 7]
+                - [&70 {id: *13, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+                - [&71 {id: *14, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+                - [&72 {id: *15, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+                - [&73 {id: *16, position: 1, pauses_before: 1, is_uncontended: false}, 6]
+                - [&74 {id: *17, position: 1, pauses_before: 1, is_uncontended: false}, 7]
                 - *61
                 - [*62, 8]
                 - [*63, 9]
                 - [*56, 10]
-                - &74 [*64, 11]
+                - &76 [*64, 11]
                 reached: 1
                 exchanges: *40
                 endings: *26
                 logs: {}
                 state:
-                  clock: {start: 1798793314.6753225, length: 0.8872430324554443}
+                  clock: {start: 1798831450.1790676, length: 0.4721226692199707}
                   changes: *27
                   calls: []
                   violation: null
@@ -396,47 +397,97 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *65
-                  states: [[[Absent], [{Expiring: 2985}]], [[Absent], [{Expiring: 2994}]], [[{Expiring: 9947}], [{Expiring: 9946}]], [[{Expiring: 9922}], [{Expiring: 9906}]], [[{Expiring: 9895}], [{Expiring: 9882}]], [[{Expiring: 9866}], [{Expiring: 9863}]], [[{Expiring: 9835}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2997}]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9905}], [{Expiring: 9901}]], [[{Expiring: 9884}], [{Expiring: 9853}]], [[{Expiring: 9852}], [{Expiring: 9851}]], [[{Expiring: 9850}], [{Expiring: 9849}]], [[{Expiring: 9845}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
-          - trial: {plan: *66, conditions: *65, is_replay: false}
+          - trial: {plan: &66 {order: [A, B], pauses: [*23, *13], swaps_workers: false}, conditions: *65, is_replay: false}
             run:
               Ok:
                 plan: *66
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item aa21ecb6d6404d24b04\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'aa21ecb6d6404d24b0494950b3f2c351', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item ded81fc9c41a4230a2d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ded81fc9c41a4230a2dd0c4e419626d1', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *30
                 - *31
                 - *32
-                - &87 {slot: A, statement: *8, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &77 {Written: {matched: 0, changed: 0}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item f85b60727f4d42509ac\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'f85b60727f4d42509ac6034e2c118de6', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *33
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item ded81fc9c41a4230a2d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'ded81fc9c41a4230a2dd0c4e419626d1'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item f4b13420d6d9406b834\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'f4b13420d6d9406b834f5050256a1f3c', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *34
                 - *35
-                - &78 {slot: B, statement: *3, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *7, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - &79 {slot: B, statement: {Sql: [['UPDATE items SET stock = $1, fence = $2 WHERE id = 2 AND fence <= $3', ["4", "2", "2"]]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item f85b60727f4d42509ac\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'f85b60727f4d42509ac6034e2c118de6'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item aa21ecb6d6404d24b04\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'aa21ecb6d6404d24b0494950b3f2c351'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {LockExpired: A}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Ended: B}, {Answered: 4}, {Answered: 11}, {Ended: A}]
+                - *36
+                - *37
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item f4b13420d6d9406b834\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'f4b13420d6d9406b834f5050256a1f3c'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {LockExpired: A}, {Answered: 6}, {Paused: 7}, {Answered: 5}, {Ended: A}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Ended: B}]
                 trace:
                 - *42
                 - *43
                 - *44
                 - *45
                 - *67
-                - &88 [*68, 6]
-                - &89 [*69, 7]
-                - &90 [*70, 8]
-                - [*71, 9]
-                - [*72, 10]
-                - *73
-                - *74
-                reached: 1
-                exchanges: &80 [{slot: A, request: POST /fenced, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>409 Conflict</title>\n<h1>Conflict</h1>\n<p>A conflict happened while processing the request. The resource might have been modified while the request was being processed.</p>\n"}, *24]
-                endings: &81 {A: *75, B: *4}
+                - [*55, 6]
+                - [&88 {id: *23, position: 0, pauses_before: 2, is_uncontended: false}, 5]
+                - [{id: *13, position: 1, pauses_before: 2, is_uncontended: true}, 7]
+                - [&89 {id: *14, position: 1, pauses_before: 2, is_uncontended: true}, 8]
+                - &90 [{id: *15, position: 1, pauses_before: 2, is_uncontended: true}, 9]
+                - &91 [&99 {id: *16, position: 1, pauses_before: 2, is_uncontended: true}, 10]
+                - &92 [{id: *17, position: 1, pauses_before: 2, is_uncontended: true}, 11]
+                reached: 2
+                exchanges: *40
+                endings: *26
                 logs: {}
                 state:
-                  clock: {start: 1798793315.617845, length: 0.88130784034729}
-                  changes: &82
+                  clock: {start: 1798831450.684892, length: 0.4703242778778076}
+                  changes: *27
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *28
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *65
+                  states: [[[Absent], [{Expiring: 2987}]], [[{Expiring: 9930}], [{Expiring: 9923}]], [[{Expiring: 9921}], [{Expiring: 9905}]], [[{Expiring: 9903}], [{Expiring: 9898}]], [[{Expiring: 9897}], [{Expiring: 9896}]], [[Absent], [{Expiring: 2985}]], [[{Expiring: 9956}], [{Expiring: 9950}]], [[{Expiring: 9935}], [{Expiring: 9935}]], [[{Expiring: 9931}], [{Expiring: 9924}]], [[{Expiring: 9923}], [{Expiring: 9919}]], [[{Expiring: 9916}], [{Expiring: 9889}]], [[{Expiring: 9887}], [Absent]]]
+            has_references: false
+          - trial: {plan: *68, conditions: *65, is_replay: false}
+            run:
+              Ok:
+                plan: *68
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 7761d0edc92d4f47bce\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "7761d0edc92d4f47bce724071190839f", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *30
+                - *31
+                - *32
+                - &94 {slot: A, statement: *8, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &79 {Written: {matched: 0, changed: 0}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 840f513f28dc4becad1\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "840f513f28dc4becad1884a13539ca50", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *34
+                - *35
+                - &80 {slot: B, statement: *3, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *7, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - &81 {slot: B, statement: {Sql: [['UPDATE items SET stock = $1, fence = $2 WHERE id = 2 AND fence <= $3', ["4", "2", "2"]]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 840f513f28dc4becad1\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "840f513f28dc4becad1884a13539ca50"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 7761d0edc92d4f47bce\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "7761d0edc92d4f47bce724071190839f"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {LockExpired: A}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Ended: B}, {Answered: 4}, {Answered: 11}, {Ended: A}]
+                trace:
+                - *42
+                - *43
+                - *44
+                - *45
+                - *69
+                - &95 [*70, 6]
+                - &96 [*71, 7]
+                - &97 [*72, 8]
+                - [*73, 9]
+                - [*74, 10]
+                - *75
+                - *76
+                reached: 1
+                exchanges: &82 [{slot: A, request: POST /fenced, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>409 Conflict</title>\n<h1>Conflict</h1>\n<p>A conflict happened while processing the request. The resource might have been modified while the request was being processed.</p>\n"}, *24]
+                endings: &83 {A: *77, B: *4}
+                logs: {}
+                state:
+                  clock: {start: 1798831451.2090888, length: 0.8498015403747559}
+                  changes: &84
                   - table: *5
                     row: ["2", "4", "2"]
                     count: 1
@@ -450,43 +501,43 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *65
-                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9919}], [{Expiring: 9917}]], [[{Expiring: 9912}], [{Expiring: 9904}]], [[{Expiring: 9885}], [{Expiring: 9879}]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9926}], [{Expiring: 9889}]], [[{Expiring: 9871}], [{Expiring: 9820}]], [[{Expiring: 9791}], [{Expiring: 9764}]], [[{Expiring: 9724}], [{Expiring: 9711}]], [[{Expiring: 9675}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2992}]], [[{Expiring: 9930}], [{Expiring: 9908}]], [[{Expiring: 9884}], [{Expiring: 9870}]], [[{Expiring: 9862}], [{Expiring: 9840}]], [[Absent], [{Expiring: 2984}]], [[{Expiring: 9802}], [{Expiring: 9801}]], [[{Expiring: 9798}], [{Expiring: 9786}]], [[{Expiring: 9782}], [{Expiring: 9781}]], [[{Expiring: 9779}], [{Expiring: 9758}]], [[{Expiring: 9739}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: true
-          - trial: {plan: &76 {order: [A, B], pauses: [*20], swaps_workers: false}, conditions: *65, is_replay: false}
+          - trial: {plan: &78 {order: [A, B], pauses: [*20], swaps_workers: false}, conditions: *65, is_replay: false}
             run:
               Ok:
-                plan: *76
+                plan: *78
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 6cccb9e5b9134665a06\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6cccb9e5b9134665a063bee43a4a6c4e", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 1414757d84cf4d6f885\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1414757d84cf4d6f885eccf50db503ab", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *30
-                - {slot: A, statement: *6, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *77, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 274b46ebeea74d198d1\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "274b46ebeea74d198d1c7573cab6fb05", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: *6, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *79, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item bcc248f2487c45889de\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'bcc248f2487c45889de8abad016f0bb0', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *34
                 - *35
-                - *78
-                - *79
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 274b46ebeea74d198d1\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "274b46ebeea74d198d1c7573cab6fb05"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 6cccb9e5b9134665a06\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "6cccb9e5b9134665a063bee43a4a6c4e"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *80
+                - *81
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item bcc248f2487c45889de\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'bcc248f2487c45889de8abad016f0bb0'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 1414757d84cf4d6f885\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "1414757d84cf4d6f885eccf50db503ab"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {LockExpired: A}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Ended: B}, {Answered: 2}, {Answered: 9}, {Ended: A}]
                 trace:
                 - *42
                 - *43
-                - &84 [*55, 3]
-                - &85 [*68, 4]
-                - [*69, 5]
-                - [*70, 6]
-                - [*71, 7]
-                - [*72, 8]
+                - &86 [*55, 3]
+                - &87 [*70, 4]
+                - [*71, 5]
+                - [*72, 6]
+                - [*73, 7]
+                - [*74, 8]
                 - [*62, 2]
                 - [*64, 9]
                 reached: 1
-                exchanges: *80
-                endings: *81
+                exchanges: *82
+                endings: *83
                 logs: {}
                 state:
-                  clock: {start: 1798793317.1529934, length: 0.8121857643127441}
-                  changes: *82
+                  clock: {start: 1798831452.474037, length: 0.4589962959289551}
+                  changes: *84
                   calls: []
                   violation: null
                   keys: []
@@ -496,46 +547,46 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *65
-                  states: [[[Absent], [{Expiring: 2987}]], [[{Expiring: 9908}], [{Expiring: 9880}]], [[Absent], [{Expiring: 2999}]], [[{Expiring: 9937}], [{Expiring: 9865}]], [[{Expiring: 9863}], [{Expiring: 9828}]], [[{Expiring: 9807}], [{Expiring: 9788}]], [[{Expiring: 9755}], [{Expiring: 9741}]], [[{Expiring: 9724}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9959}], [{Expiring: 9952}]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9936}], [{Expiring: 9935}]], [[{Expiring: 9928}], [{Expiring: 9910}]], [[{Expiring: 9888}], [{Expiring: 9876}]], [[{Expiring: 9860}], [{Expiring: 9859}]], [[{Expiring: 9855}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
-          - trial: {plan: &83 {order: [A, B], pauses: [*20, *14], swaps_workers: false}, conditions: *65, is_replay: false}
+          - trial: {plan: &85 {order: [A, B], pauses: [*20, *14], swaps_workers: false}, conditions: *65, is_replay: false}
             run:
               Ok:
-                plan: *83
+                plan: *85
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 6c3c724043b84c04876\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6c3c724043b84c048764579d6f3ca939", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 639ad5c17b734dd79f4\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "639ad5c17b734dd79f4d88b995fa30f6", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *30
                 - *31
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 0dbe14d2f5ac4f5fb1b\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "0dbe14d2f5ac4f5fb1b1cc87c698668c", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 8e4362123cbe4b84bf7\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8e4362123cbe4b84bf740cc5dd5d5e4a", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *34
                 - *35
                 - *32
                 - *33
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 6c3c724043b84c04876\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "6c3c724043b84c048764579d6f3ca939"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 639ad5c17b734dd79f4\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "639ad5c17b734dd79f4d88b995fa30f6"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *36
                 - *37
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 0dbe14d2f5ac4f5fb1b\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "0dbe14d2f5ac4f5fb1b1cc87c698668c"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 8e4362123cbe4b84bf7\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "8e4362123cbe4b84bf740cc5dd5d5e4a"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {LockExpired: A}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {Answered: 2}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Ended: A}, {Answered: 5}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Ended: B}]
                 trace:
                 - *42
                 - *43
-                - *84
-                - *85
+                - *86
+                - *87
                 - [{id: *20, position: 0, pauses_before: 2, is_uncontended: false}, 2]
                 - [{id: *21, position: 0, pauses_before: 2, is_uncontended: false}, 6]
-                - [&91 {id: *22, position: 0, pauses_before: 2, is_uncontended: false}, 7]
-                - [&92 {id: *23, position: 0, pauses_before: 2, is_uncontended: false}, 8]
-                - [&97 {id: *14, position: 1, pauses_before: 2, is_uncontended: true}, 5]
-                - &98 [{id: *15, position: 1, pauses_before: 2, is_uncontended: true}, 9]
-                - &99 [&93 {id: *16, position: 1, pauses_before: 2, is_uncontended: true}, 10]
-                - &94 [{id: *17, position: 1, pauses_before: 2, is_uncontended: true}, 11]
+                - [&98 {id: *22, position: 0, pauses_before: 2, is_uncontended: false}, 7]
+                - [*88, 8]
+                - [*89, 5]
+                - *90
+                - *91
+                - *92
                 reached: 2
                 exchanges: *40
                 endings: *26
                 logs: {}
                 state:
-                  clock: {start: 1798793318.0723934, length: 0.4768543243408203}
+                  clock: {start: 1798831453.016075, length: 0.7926502227783203}
                   changes: *27
                   calls: []
                   violation: null
@@ -546,47 +597,47 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *65
-                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9939}], [{Expiring: 9931}]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9942}], [{Expiring: 9940}]], [[{Expiring: 9937}], [{Expiring: 9920}]], [[{Expiring: 9917}], [{Expiring: 9914}]], [[{Expiring: 9909}], [{Expiring: 9906}]], [[{Expiring: 9898}], [{Expiring: 9890}]], [[{Expiring: 9861}], [{Expiring: 9833}]], [[{Expiring: 9831}], [{Expiring: 9814}]], [[{Expiring: 9801}], [{Expiring: 9799}]], [[{Expiring: 9785}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9866}], [{Expiring: 9865}]], [[Absent], [{Expiring: 2992}]], [[{Expiring: 9932}], [{Expiring: 9896}]], [[{Expiring: 9883}], [{Expiring: 9856}]], [[{Expiring: 9848}], [{Expiring: 9830}]], [[{Expiring: 9816}], [{Expiring: 9804}]], [[{Expiring: 9795}], [{Expiring: 9775}]], [[{Expiring: 9756}], [{Expiring: 9728}]], [[{Expiring: 9718}], [{Expiring: 9708}]], [[{Expiring: 9700}], [{Expiring: 9699}]], [[{Expiring: 9664}], [Absent]]]
             has_references: false
-          - trial: {plan: &86 {order: [A, B], pauses: [*22, *16], swaps_workers: false}, conditions: *65, is_replay: false}
+          - trial: {plan: &93 {order: [A, B], pauses: [*22, *16], swaps_workers: false}, conditions: *65, is_replay: false}
             run:
               Ok:
-                plan: *86
+                plan: *93
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item c82c09619dea4599826\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c82c09619dea45998263770bee2829ef', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item b8a7f71fb8ea43d5a24\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'b8a7f71fb8ea43d5a245454f38083807', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *30
                 - *31
                 - *32
-                - *87
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 1faf3b3b4e584f2fb93\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1faf3b3b4e584f2fb93ea14afde2e122", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *94
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 7696f2a60cd24434b84\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "7696f2a60cd24434b84b2c04cb878c19", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *34
                 - *35
-                - *78
-                - *79
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c82c09619dea4599826\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c82c09619dea45998263770bee2829ef'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 1faf3b3b4e584f2fb93\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "1faf3b3b4e584f2fb93ea14afde2e122"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *80
+                - *81
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item b8a7f71fb8ea43d5a24\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'b8a7f71fb8ea43d5a245454f38083807'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 7696f2a60cd24434b84\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "7696f2a60cd24434b84b2c04cb878c19"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {LockExpired: A}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Paused: 9}, {Answered: 4}, {Answered: 10}, {Ended: A}, {Answered: 9}, {Answered: 11}, {Ended: B}]
                 trace:
                 - *42
                 - *43
                 - *44
                 - *45
-                - *67
-                - *88
-                - *89
-                - *90
-                - [*91, 4]
-                - [*92, 10]
-                - [*93, 9]
-                - *94
+                - *69
+                - *95
+                - *96
+                - *97
+                - [*98, 4]
+                - [*88, 10]
+                - [*99, 9]
+                - *92
                 reached: 2
-                exchanges: *80
-                endings: *81
+                exchanges: *82
+                endings: *83
                 logs: {}
                 state:
-                  clock: {start: 1798793318.7017114, length: 0.8673791885375977}
-                  changes: *82
+                  clock: {start: 1798831453.9909635, length: 0.5591425895690918}
+                  changes: *84
                   calls: []
                   violation: null
                   keys: []
@@ -596,47 +647,30 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *65
-                  states: [[[Absent], [{Expiring: 2982}]], [[{Expiring: 9930}], [{Expiring: 9915}]], [[{Expiring: 9903}], [{Expiring: 9889}]], [[{Expiring: 9876}], [{Expiring: 9872}]], [[Absent], [{Expiring: 2995}]], [[{Expiring: 9895}], [{Expiring: 9886}]], [[{Expiring: 9854}], [{Expiring: 9839}]], [[{Expiring: 9819}], [{Expiring: 9811}]], [[{Expiring: 9796}], [{Expiring: 9789}]], [[{Expiring: 9758}], [{Expiring: 9719}]], [[{Expiring: 9679}], [{Expiring: 9678}]], [[{Expiring: 9629}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9915}], [{Expiring: 9914}]], [[{Expiring: 9913}], [{Expiring: 9900}]], [[{Expiring: 9899}], [{Expiring: 9895}]], [[Absent], [{Expiring: 2998}]], [[{Expiring: 9905}], [{Expiring: 9898}]], [[{Expiring: 9890}], [{Expiring: 9879}]], [[{Expiring: 9875}], [{Expiring: 9873}]], [[{Expiring: 9867}], [{Expiring: 9852}]], [[{Expiring: 9850}], [{Expiring: 9825}]], [[{Expiring: 9792}], [{Expiring: 9785}]], [[{Expiring: 9764}], [Absent]]]
             has_references: false
-          - trial: {plan: &95 {order: [A, B], pauses: [*23, *13], swaps_workers: false}, conditions: *65, is_replay: false}
+          - trial: {plan: *54, conditions: &105 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Timeout}}, is_replay: false}
             run:
               Ok:
-                plan: *95
+                plan: *54
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 89a9ad6749274990a13\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "89a9ad6749274990a13c71c127d8c493", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item d4683bb4f5bf4a5e9cf\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd4683bb4f5bf4a5e9cfd8f4f1795a3e8', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *30
-                - *31
-                - *32
-                - *33
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 89a9ad6749274990a13\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "89a9ad6749274990a13c71c127d8c493"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item c4bac018ab604803808\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c4bac018ab60480380811a28bdb9415b', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *34
-                - *35
-                - *36
-                - *37
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c4bac018ab604803808\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c4bac018ab60480380811a28bdb9415b'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {LockExpired: A}, {Answered: 6}, {Paused: 7}, {Answered: 5}, {Ended: A}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Ended: B}]
-                trace:
-                - *42
-                - *43
-                - *44
-                - *45
-                - *96
-                - [*55, 6]
-                - [*92, 5]
-                - [{id: *13, position: 1, pauses_before: 2, is_uncontended: true}, 7]
-                - [*97, 8]
-                - *98
-                - *99
-                - *94
-                reached: 2
-                exchanges: *40
-                endings: *26
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 171e8485cd5c47a6846\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "171e8485cd5c47a6846f2a91807e23ca", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *100
+                - *101
+                - *102
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item d4683bb4f5bf4a5e9cf\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'd4683bb4f5bf4a5e9cfd8f4f1795a3e8'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *103
+                trace: *104
+                reached: 1
+                exchanges: *58
+                endings: *59
                 logs: {}
                 state:
-                  clock: {start: 1798793319.7400737, length: 0.9409117698669434}
-                  changes: *27
+                  clock: {start: 1798831454.6907794, length: 0.24774503707885742}
+                  changes: *46
                   calls: []
                   violation: null
                   keys: []
@@ -645,8 +679,76 @@ Checked:
                   delay_queues: []
                   has_unread_keys: false
                 lock_watch:
-                  conditions: *65
-                  states: [[[Absent], [{Expiring: 2963}]], [[{Expiring: 9931}], [{Expiring: 9930}]], [[{Expiring: 9901}], [{Expiring: 9873}]], [[{Expiring: 9857}], [{Expiring: 9833}]], [[{Expiring: 9813}], [{Expiring: 9805}]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9917}], [{Expiring: 9905}]], [[{Expiring: 9875}], [{Expiring: 9852}]], [[{Expiring: 9837}], [{Expiring: 9789}]], [[{Expiring: 9780}], [{Expiring: 9771}]], [[{Expiring: 9758}], [{Expiring: 9751}]], [[{Expiring: 9729}], [Absent]]]
+                  conditions: *105
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 15983}], [{Expiring: 15974}]], [[{Expiring: 15952}], [{Expiring: 15949}]], [[{Expiring: 15942}], [{Expiring: 15933}]], [[{Expiring: 15917}], [{Expiring: 15912}]], [[{Expiring: 15897}], [{Expiring: 15889}]], [[{Expiring: 15867}], [Absent]]]
+            has_references: false
+          - trial: {plan: *54, conditions: &106 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Error}}, is_replay: false}
+            run:
+              Ok:
+                plan: *54
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 21a94270d8b34a6ab2e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "21a94270d8b34a6ab2e3d5d8ef6d406a", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *30
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item c87faa47b0cb4010a42\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c87faa47b0cb4010a4297b18dab2d7eb', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Error: {message: locklab_source_probe, conflict: null}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: Reject, overlaps_job: false, follows_response: false}
+                - *100
+                - *101
+                - *102
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 21a94270d8b34a6ab2e\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "21a94270d8b34a6ab2e3d5d8ef6d406a"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *103
+                trace: *104
+                reached: 1
+                exchanges: &107 [*25, {slot: B, request: POST /fenced, status: 500, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>500 Internal Server Error</title>\n<h1>Internal Server Error</h1>\n<p>The server encountered an internal error and was unable to complete your request. Either the server is overloaded or there is an error in the application.</p>\n"}]
+                endings: &108 {A: *4, B: {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 500\n"}}
+                logs:
+                  B: "[2027-01-01 19:24:15,318] ERROR in app: Exception on /fenced [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 156, in view\n    return work()\n           ^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 225, in <lambda>\n    combine(\"fenced\", contextlib.nullcontext, lambda: fence(True))\n                                                      ^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 208, in fence\n    with lease(), connect(autocommit=True) as db:\n  File \"/usr/lib/python3.11/contextlib.py\", line 137, in __enter__\n    return next(self.gen)\n           ^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 86, in lease\n    token = acquire(ttl)\n            ^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 76, in acquire\n    require(store.set(KEY, token, nx=True, ex=ttl))\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1437, in read_response\n    raise response\nredis.exceptions.ResponseError: REJECTED locklab_source_probe\n127.0.0.1 - - [01/Jan/2027 19:24:15] \"\e[35m\e[1mPOST /fenced HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798831455.044395, length: 0.641751766204834}
+                  changes: *46
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *28
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *106
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 15988}], [{Expiring: 15988}]], [[{Expiring: 15907}], [{Expiring: 15869}]], [[{Expiring: 15849}], [{Expiring: 15833}]], [[{Expiring: 15820}], [{Expiring: 15819}]], [[{Expiring: 15817}], [{Expiring: 15806}]], [[{Expiring: 15804}], [Absent]]]
+            has_references: false
+          - trial: {plan: *54, conditions: &109 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Disconnect}}, is_replay: false}
+            run:
+              Ok:
+                plan: *54
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item a4faebddf379486690b\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a4faebddf379486690bed362a788ae62', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *30
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 74e283c74ae14193806\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "74e283c74ae14193806fdc980bd5d131", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
+                - *100
+                - *101
+                - *102
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item a4faebddf379486690b\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'a4faebddf379486690bed362a788ae62'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *103
+                trace: *104
+                reached: 1
+                exchanges: *107
+                endings: *108
+                logs:
+                  B: "[2027-01-01 19:24:16,270] ERROR in app: Exception on /fenced [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 156, in view\n    return work()\n           ^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 225, in <lambda>\n    combine(\"fenced\", contextlib.nullcontext, lambda: fence(True))\n                                                      ^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 208, in fence\n    with lease(), connect(autocommit=True) as db:\n  File \"/usr/lib/python3.11/contextlib.py\", line 137, in __enter__\n    return next(self.gen)\n           ^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 86, in lease\n    token = acquire(ttl)\n            ^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 76, in acquire\n    require(store.set(KEY, token, nx=True, ex=ttl))\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 132, in call_with_retry\n    raise error\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1407, in read_response\n    response = self._parser.read_response(\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 238, in read_response\n    self.read_from_socket(timeout=timeout)\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 194, in read_from_socket\n    raise ConnectionError(SERVER_CLOSED_CONNECTION_ERROR)\nredis.exceptions.ConnectionError: Connection closed by server.\n127.0.0.1 - - [01/Jan/2027 19:24:16] \"\e[35m\e[1mPOST /fenced HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798831455.783575, length: 0.7516071796417236}
+                  changes: *46
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *28
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *109
+                  states: [[[Absent], [{Expiring: 2964}]], [[{Expiring: 15969}], [{Expiring: 15940}]], [[{Expiring: 15893}], [{Expiring: 15886}]], [[{Expiring: 15877}], [{Expiring: 15861}]], [[{Expiring: 15857}], [{Expiring: 15856}]], [[{Expiring: 15854}], [{Expiring: 15850}]], [[{Expiring: 15833}], [Absent]]]
             has_references: false
         sources:
           "0":

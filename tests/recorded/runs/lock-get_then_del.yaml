@@ -24,16 +24,16 @@ Checked:
       - plan: &25 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 4194237d18284ca1838\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "4194237d18284ca18388708126d604ae", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 2cf586ccf2c54356bb9\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "2cf586ccf2c54356bb9b58c65092a83a", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &26 {slot: A, statement: &2 {Sql: [[UPDATE items SET stock = stock - 1 WHERE id = $1 AND stock > 0, ["1"]]]}, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &27 {slot: A, statement: &7 {Sql: [[INSERT INTO orders (item) VALUES ($1), ["1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &28 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: &3 {Redis: {name: GET, text: 'GET shop:item', arguments: [!bytes 'shop:item'], keys: [[GET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "4194237d18284ca1838\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: &3 {Redis: {name: GET, text: 'GET shop:item', arguments: [!bytes 'shop:item'], keys: [[GET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "2cf586ccf2c54356bb9\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &29 {slot: A, statement: &4 {Redis: {name: DEL, text: 'DEL shop:item', arguments: [!bytes 'shop:item'], keys: [[DEL, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 559e514dabb2487ab9c\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "559e514dabb2487ab9c91414278f3b7f", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item a561fa0e46ed49de98f\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a561fa0e46ed49de98f8426844aa8690', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &30 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: &8 {Written: {matched: 0, changed: 0}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &31 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "559e514dabb2487ab9c\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "a561fa0e46ed49de98f\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &32 {slot: B, statement: *4, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: &33 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Ended: B}]
         trace: &34
@@ -53,7 +53,7 @@ Checked:
         endings: &36 {A: &20 {has_succeeded: true, exit: {Code: 0}, stdout: sold, stderr: ""}, B: &19 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 410\n"}}
         logs: {}
         state:
-          clock: {start: 1798793179.201738, length: 0.38521289825439453}
+          clock: {start: 1798831367.488397, length: 0.6588184833526611}
           changes:
           - &21
             table: &5 {name: items, columns: [&6 {name: id, is_key: true, data_type: "", is_generated: false}, {name: stock, is_key: false, data_type: "", is_generated: false}, {name: fence, is_key: false, data_type: "", is_generated: false}], quoted: public.items, is_view: false}
@@ -68,22 +68,22 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &24 [13211, 26192, 28029, 28509, 32983, 33947, 34171, 34585, 35243, 36403, 40495, 41031, 41323, 41325, 41581, 41605, 42919, 43191, 45001, 45175, 45765, 46259]
+          ports: &24 [15493, 19047, 25049, 29202, 34207, 34627, 34723, 36085, 36539, 37659, 37997, 39503, 39691, 40723, 42571, 43039, 43105, 43203, 45615, 45757, 46031, 46601]
           delay_queues: []
           has_unread_keys: false
       - plan: &44 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 038d95737b354b3f9ad\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "038d95737b354b3f9adf88d25f06e747", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item b9fb2e5394e14495a99\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'b9fb2e5394e14495a99107864cb761d2', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &45 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &46 {slot: B, statement: *7, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &47 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "038d95737b354b3f9ad\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "b9fb2e5394e14495a99\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &48 {slot: B, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 9a2199d21b3a476ca0d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "9a2199d21b3a476ca0d0ead95f4c45ce", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 0e82c95dca554113b90\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "0e82c95dca554113b90c6aff84cee91d", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &49 {slot: A, statement: *2, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *8, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &50 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "9a2199d21b3a476ca0d\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0e82c95dca554113b90\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &51 {slot: A, statement: *4, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: &52 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Ended: A}]
         trace: &53
@@ -103,7 +103,7 @@ Checked:
         endings: &55 {A: *19, B: *20}
         logs: {}
         state:
-          clock: {start: 1798793179.6373885, length: 0.4077882766723633}
+          clock: {start: 1798831368.2053695, length: 1.0084810256958008}
           changes:
           - *21
           - *22
@@ -118,16 +118,16 @@ Checked:
       - plan: *25
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 2ef2d3a943884456ad2\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "2ef2d3a943884456ad253ed8818c2be0", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 06b7630f2aa74b55939\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "06b7630f2aa74b55939d73e06d596304", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *26
         - *27
         - *28
-        - {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "2ef2d3a943884456ad2\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "06b7630f2aa74b55939\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *29
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 542a586577474eefb28\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "542a586577474eefb28497eac7f11adc", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 10aa1e71d594493f899\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "10aa1e71d594493f899762e48af94e3e", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *30
         - *31
-        - {slot: B, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "542a586577474eefb28\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "10aa1e71d594493f899\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *32
         events: *33
         trace: *34
@@ -136,7 +136,7 @@ Checked:
         endings: *36
         logs: {}
         state:
-          clock: {start: 1798793180.0919952, length: 0.7738649845123291}
+          clock: {start: 1798831369.361574, length: 0.9027752876281738}
           changes:
           - *21
           - *22
@@ -155,13 +155,13 @@ Checked:
             plan: {order: [A, B], pauses: [*18], swaps_workers: false}
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 29960a0d1223464e853\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "29960a0d1223464e85375e142efdf7a7", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item a1f4688d6d06476e990\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a1f4688d6d06476e990a17c584b147a9', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *26
             - *27
             - *28
-            - {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "29960a0d1223464e853\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "a1f4688d6d06476e990\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *29
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 99282993a7144646b3d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "99282993a7144646b3da5e26f05c21e2", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 854d032d1b4345808c5\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "854d032d1b4345808c5ec1b4c9ed7dee", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
             events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {Answered: 6}, {Ended: B}, {Answered: 5}, {Ended: A}]
             trace:
             - *37
@@ -169,14 +169,14 @@ Checked:
             - *39
             - *40
             - *41
-            - &84 [&58 {id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 6]
+            - &72 [&58 {id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 6]
             - [&60 {id: *18, position: 0, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
             exchanges: &61 [*42, {slot: B, request: POST /get_then_del, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>409 Conflict</title>\n<h1>Conflict</h1>\n<p>A conflict happened while processing the request. The resource might have been modified while the request was being processed.</p>\n"}]
             endings: &62 {A: *20, B: {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
             logs: {}
             state:
-              clock: {start: 1798793181.0196607, length: 0.4714236259460449}
+              clock: {start: 1798831370.4325805, length: 0.6315364837646484}
               changes:
               - *21
               - *22
@@ -204,16 +204,16 @@ Checked:
             plan: *44
             fault: null
             steps:
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item cc04dcc06c08449295e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'cc04dcc06c08449295e31a30bae47b2a', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item c0a6d82216a4411cbe2\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c0a6d82216a4411cbe28a76c2602d948', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *45
             - *46
             - *47
-            - {slot: B, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "cc04dcc06c08449295e\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "c0a6d82216a4411cbe2\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *48
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 7f156fa9d0274a40966\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "7f156fa9d0274a409664ee85e93b3ff1", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item f2167314245744b0823\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'f2167314245744b0823a4b110bac15df', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *49
             - *50
-            - {slot: A, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "7f156fa9d0274a40966\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "f2167314245744b0823\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *51
             events: *52
             trace: *53
@@ -222,11 +222,11 @@ Checked:
             endings: *55
             logs: {}
             state:
-              clock: {start: 1798793187.007016, length: 0.835146427154541}
+              clock: {start: 1798831380.500263, length: 0.6885068416595459}
               changes:
               - *21
               - *22
-              - {table: *23, row: ["15", "1"], count: 1}
+              - {table: *23, row: ["16", "1"], count: 1}
               calls: []
               violation: null
               keys: []
@@ -239,6 +239,7 @@ Checked:
           holder: A
           keys: [[0, !bytes 'shop:item']]
           are_known: false
+          denied: [0]
           runs:
           - trial: {plan: *25, conditions: &56 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false}, is_replay: false}
             run:
@@ -246,16 +247,16 @@ Checked:
                 plan: *25
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item fefa404c33d94e7682e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'fefa404c33d94e7682e54d91635f90c8', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 47376a56f2ff492eba0\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "47376a56f2ff492eba01fa08b4487fe6", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *26
                 - *27
                 - *28
-                - {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "fefa404c33d94e7682e\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "47376a56f2ff492eba0\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *29
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item ca22831831c74d1d94b\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ca22831831c74d1d94b920ee8169d236', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item caf295beaf1247c58b5\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'caf295beaf1247c58b5230aac459fa9c', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *30
                 - *31
-                - {slot: B, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "ca22831831c74d1d94b\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "caf295beaf1247c58b5\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *32
                 events: *33
                 trace: *34
@@ -264,7 +265,7 @@ Checked:
                 endings: *36
                 logs: {}
                 state:
-                  clock: {start: 1798793183.3057582, length: 0.5117974281311035}
+                  clock: {start: 1798831373.884593, length: 0.9137823581695557}
                   changes:
                   - *21
                   - *22
@@ -278,7 +279,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *56
-                  states: [[[Absent], [{Expiring: 2996}]], [[{Expiring: 9936}], [{Expiring: 9921}]], [[{Expiring: 9920}], [{Expiring: 9917}]], [[{Expiring: 9912}], [{Expiring: 9909}]], [[{Expiring: 9898}], [{Expiring: 9896}]], [[{Expiring: 9891}], [Absent]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9943}], [{Expiring: 9941}]], [[{Expiring: 9918}], [{Expiring: 9911}]], [[{Expiring: 9898}], [{Expiring: 9885}]], [[{Expiring: 9846}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2986}]], [[{Expiring: 9852}], [{Expiring: 9844}]], [[{Expiring: 9812}], [{Expiring: 9789}]], [[{Expiring: 9780}], [{Expiring: 9779}]], [[{Expiring: 9771}], [{Expiring: 9765}]], [[{Expiring: 9742}], [Absent]], [[Absent], [{Expiring: 2998}]], [[{Expiring: 9827}], [{Expiring: 9799}]], [[{Expiring: 9794}], [{Expiring: 9792}]], [[{Expiring: 9766}], [{Expiring: 9756}]], [[{Expiring: 9737}], [Absent]]]
             has_references: false
           - trial: {plan: &57 {order: [A, B], pauses: [*15], swaps_workers: false}, conditions: *56, is_replay: false}
             run:
@@ -286,19 +287,19 @@ Checked:
                 plan: *57
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item d7db13cca6af40ba908\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd7db13cca6af40ba908b941619a922a0', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 80076b069c904dd98a6\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "80076b069c904dd98a63e5f5de153a8d", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *26
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item e5fdfbab42cf48bfbb2\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'e5fdfbab42cf48bfbb27004e02e43d9c', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 99009fd085944fddb6b\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "99009fd085944fddb6bc67741ee1e181", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *27
                 - *28
-                - {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "d7db13cca6af40ba908\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "80076b069c904dd98a6\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *29
-                events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Ended: B}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}]
-                trace:
+                events: &88 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Ended: B}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}]
+                trace: &89
                 - *37
                 - &63 [*58, 2]
                 - &65 [{id: *15, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-                - [&74 {id: *59, position: 0, pauses_before: 1, is_uncontended: true}, 3]
+                - [&76 {id: *59, position: 0, pauses_before: 1, is_uncontended: true}, 3]
                 - [&66 {id: *16, position: 0, pauses_before: 1, is_uncontended: true}, 4]
                 - [&67 {id: *17, position: 0, pauses_before: 1, is_uncontended: true}, 5]
                 - [*60, 6]
@@ -307,7 +308,7 @@ Checked:
                 endings: *62
                 logs: {}
                 state:
-                  clock: {start: 1798793183.8728788, length: 0.3719015121459961}
+                  clock: {start: 1798831374.8731453, length: 0.8335847854614258}
                   changes:
                   - *21
                   - *22
@@ -321,7 +322,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *56
-                  states: [[[Absent], [{Expiring: 2997}]], [[{Expiring: 9871}], [{Expiring: 9868}]], [[{Expiring: 9821}], [{Expiring: 9813}]], [[{Expiring: 9809}], [{Expiring: 9803}]], [[{Expiring: 9793}], [{Expiring: 9788}]], [[{Expiring: 9774}], [{Expiring: 9768}]], [[{Expiring: 9743}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2961}]], [[{Expiring: 9667}], [{Expiring: 9659}]], [[{Expiring: 9630}], [{Expiring: 9608}]], [[{Expiring: 9595}], [{Expiring: 9572}]], [[{Expiring: 9565}], [{Expiring: 9556}]], [[{Expiring: 9542}], [{Expiring: 9529}]], [[{Expiring: 9513}], [Absent]]]
             has_references: false
           - trial: {plan: *57, conditions: &70 {keys: [[0, !bytes 'shop:item']], expiring: [0], is_real_time: false}, is_replay: false}
             run:
@@ -329,13 +330,13 @@ Checked:
                 plan: *57
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 0665dbd3e0f041c49b9\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "0665dbd3e0f041c49b93de2eb4f4f129", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 850879e9407f491580c\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "850879e9407f491580c78029c3923fee", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - {slot: A, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *8, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item b824076b80d647ab92a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'b824076b80d647ab92a2d936c29d9342', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 94f6e16f85fd4a4b8dc\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "94f6e16f85fd4a4b8dcf31ec4ebfb698", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - {slot: B, statement: *7, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *31
-                - {slot: B, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "b824076b80d647ab92a\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "94f6e16f85fd4a4b8dc\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *32
                 - *28
                 - {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
@@ -343,7 +344,7 @@ Checked:
                 trace:
                 - *37
                 - *63
-                - [&72 {id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+                - [&74 {id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 3]
                 - [{id: *64, position: 1, pauses_before: 1, is_uncontended: false}, 4]
                 - [{id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 5]
                 - [{id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 6]
@@ -356,7 +357,7 @@ Checked:
                 endings: *55
                 logs: {}
                 state:
-                  clock: {start: 1798793184.2923136, length: 0.638277530670166}
+                  clock: {start: 1798831375.7853582, length: 1.0034141540527344}
                   changes:
                   - *21
                   - *22
@@ -370,42 +371,42 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *70
-                  states: [[[Absent], [{Expiring: 2996}]], [[Absent], [{Expiring: 2987}]], [[{Expiring: 9914}], [{Expiring: 9902}]], [[{Expiring: 9901}], [{Expiring: 9900}]], [[{Expiring: 9899}], [{Expiring: 9898}]], [[{Expiring: 9892}], [{Expiring: 9891}]], [[{Expiring: 9889}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2989}]], [[Absent], [{Expiring: 2993}]], [[{Expiring: 9872}], [{Expiring: 9864}]], [[{Expiring: 9848}], [{Expiring: 9827}]], [[{Expiring: 9816}], [{Expiring: 9806}]], [[{Expiring: 9783}], [{Expiring: 9772}]], [[{Expiring: 9760}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: true
-          - trial: {plan: &71 {order: [A, B], pauses: [*16], swaps_workers: false}, conditions: *70, is_replay: false}
+          - trial: {plan: &71 {order: [A, B], pauses: [*18, *10], swaps_workers: false}, conditions: *70, is_replay: false}
             run:
               Ok:
                 plan: *71
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item ecf10fb546444ad39ca\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ecf10fb546444ad39ca22f96ec435d8f', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 54a6d3d5e92e4472aa4\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "54a6d3d5e92e4472aa4c22a4e879a959", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *26
                 - *27
                 - *28
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item fa3045ffed9949d8a50\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'fa3045ffed9949d8a504c383b757ad49', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "54a6d3d5e92e4472aa4\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - *29
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 15d5cb2463c94b43880\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "15d5cb2463c94b43880680a07696b020", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *30
-                - {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "fa3045ffed9949d8a50\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *31
-                - {slot: B, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "fa3045ffed9949d8a50\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - *32
-                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 5}, {Answered: 6}, {Ended: A}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
+                - {slot: B, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {LockExpired: A}, {Answered: 6}, {Paused: 7}, {Answered: 5}, {Ended: A}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
                 trace:
                 - *37
                 - *38
                 - *39
-                - [*58, 4]
-                - [*72, 5]
-                - [*66, 3]
-                - &75 [{id: *17, position: 0, pauses_before: 1, is_uncontended: false}, 6]
-                - &76 [{id: *11, position: 1, pauses_before: 1, is_uncontended: true}, 7]
-                - &77 [{id: *12, position: 1, pauses_before: 1, is_uncontended: true}, 8]
-                - &78 [{id: *13, position: 1, pauses_before: 1, is_uncontended: true}, 9]
-                reached: 1
+                - *40
+                - *41
+                - *72
+                - [{id: *18, position: 0, pauses_before: 2, is_uncontended: false}, 5]
+                - [&82 {id: *10, position: 1, pauses_before: 2, is_uncontended: true}, 7]
+                - [&83 {id: *11, position: 1, pauses_before: 2, is_uncontended: true}, 8]
+                - [&84 {id: *12, position: 1, pauses_before: 2, is_uncontended: true}, 9]
+                reached: 2
                 exchanges: *35
                 endings: *36
                 logs: {}
                 state:
-                  clock: {start: 1798793184.9879177, length: 0.9552922248840332}
+                  clock: {start: 1798831376.8977792, length: 1.0931310653686523}
                   changes:
                   - *21
                   - *22
@@ -419,42 +420,42 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *70
-                  states: [[[Absent], [{Expiring: 2988}]], [[{Expiring: 9913}], [{Expiring: 9892}]], [[{Expiring: 9873}], [{Expiring: 9862}]], [[Absent], [{Expiring: 2978}]], [[{Expiring: 9791}], [{Expiring: 9762}]], [[{Expiring: 9695}], [{Expiring: 9667}]], [[{Expiring: 9640}], [{Expiring: 9631}]], [[{Expiring: 9594}], [{Expiring: 9582}]], [[{Expiring: 9570}], [{Expiring: 9565}]], [[{Expiring: 9541}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2971}]], [[{Expiring: 9829}], [{Expiring: 9801}]], [[{Expiring: 9790}], [{Expiring: 9769}]], [[{Expiring: 9760}], [{Expiring: 9754}]], [[{Expiring: 9713}], [{Expiring: 9710}]], [[Absent], [{Expiring: 2992}]], [[{Expiring: 9863}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
-          - trial: {plan: &73 {order: [A, B], pauses: [*59], swaps_workers: false}, conditions: *70, is_replay: false}
+          - trial: {plan: &73 {order: [A, B], pauses: [*16], swaps_workers: false}, conditions: *70, is_replay: false}
             run:
               Ok:
                 plan: *73
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item b28c815d230140b6874\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'b28c815d230140b68744a1700c0eb386', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 13ff47e47e15408f827\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "13ff47e47e15408f8279338055d681ea", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *26
                 - *27
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 83ad424e39e246ebb3e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "83ad424e39e246ebb3e49c19ce5957f9", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *30
                 - *28
-                - {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "83ad424e39e246ebb3e\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 80ef736002ea40b5a12\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "80ef736002ea40b5a12c5f012c17cbe3", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *30
+                - {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "80ef736002ea40b5a12\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *31
-                - {slot: B, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "83ad424e39e246ebb3e\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "80ef736002ea40b5a12\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *32
-                events: &81 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {LockExpired: A}, {Answered: 3}, {Waited: 4}, {Answered: 2}, {Answered: 5}, {Answered: 4}, {Answered: 6}, {Ended: A}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
-                trace: &82
+                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 5}, {Answered: 6}, {Ended: A}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
+                trace:
                 - *37
                 - *38
-                - [*58, 3]
-                - [*72, 4]
-                - [*74, 2]
-                - [*66, 5]
-                - *75
-                - *76
-                - *77
-                - *78
+                - *39
+                - [*58, 4]
+                - [*74, 5]
+                - [*66, 3]
+                - &77 [{id: *17, position: 0, pauses_before: 1, is_uncontended: false}, 6]
+                - &78 [{id: *11, position: 1, pauses_before: 1, is_uncontended: true}, 7]
+                - &79 [{id: *12, position: 1, pauses_before: 1, is_uncontended: true}, 8]
+                - &80 [{id: *13, position: 1, pauses_before: 1, is_uncontended: true}, 9]
                 reached: 1
                 exchanges: *35
                 endings: *36
                 logs: {}
                 state:
-                  clock: {start: 1798793186.0288994, length: 0.8433303833007812}
+                  clock: {start: 1798831378.044982, length: 1.174696922302246}
                   changes:
                   - *21
                   - *22
@@ -468,46 +469,46 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *70
-                  states: [[[Absent], [{Expiring: 2993}]], [[{Expiring: 9920}], [{Expiring: 9905}]], [[Absent], [{Expiring: 2996}]], [[{Expiring: 9931}], [{Expiring: 9895}]], [[{Expiring: 9868}], [{Expiring: 9849}]], [[{Expiring: 9828}], [{Expiring: 9817}]], [[{Expiring: 9790}], [{Expiring: 9775}]], [[{Expiring: 9723}], [{Expiring: 9714}]], [[{Expiring: 9697}], [{Expiring: 9686}]], [[{Expiring: 9676}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2974}]], [[{Expiring: 9814}], [{Expiring: 9795}]], [[{Expiring: 9787}], [{Expiring: 9778}]], [[Absent], [{Expiring: 2999}]], [[{Expiring: 9814}], [{Expiring: 9757}]], [[{Expiring: 9702}], [{Expiring: 9662}]], [[{Expiring: 9636}], [{Expiring: 9621}]], [[{Expiring: 9551}], [{Expiring: 9524}]], [[{Expiring: 9509}], [{Expiring: 9488}]], [[{Expiring: 9469}], [Absent]]]
             has_references: false
-          - trial: {plan: &79 {order: [A, B], pauses: [*15, *10], swaps_workers: false}, conditions: *70, is_replay: false}
+          - trial: {plan: &75 {order: [A, B], pauses: [*59], swaps_workers: false}, conditions: *70, is_replay: false}
             run:
               Ok:
-                plan: *79
+                plan: *75
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 47772f572102492a847\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "47772f572102492a847a225fac80ec1f", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 1d2988c32a7146f4aff\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1d2988c32a7146f4affa26347986bdd6", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *26
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item f5bb0e9571374979927\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'f5bb0e957137497992775d4904d6d8d7', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *30
                 - *27
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item ddb0237fc129491bbed\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ddb0237fc129491bbedf199060173303', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *30
                 - *28
-                - {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "f5bb0e9571374979927\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "ddb0237fc129491bbed\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *31
-                - {slot: B, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "f5bb0e9571374979927\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "ddb0237fc129491bbed\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *32
-                events: [{Answered: 0}, {Paused: 1}, {LockExpired: A}, {Answered: 2}, {Paused: 3}, {Answered: 1}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}, {Answered: 3}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
-                trace:
+                events: &86 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {LockExpired: A}, {Answered: 3}, {Waited: 4}, {Answered: 2}, {Answered: 5}, {Answered: 4}, {Answered: 6}, {Ended: A}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
+                trace: &87
                 - *37
-                - *63
-                - [{id: *15, position: 0, pauses_before: 2, is_uncontended: false}, 1]
-                - [{id: *59, position: 0, pauses_before: 2, is_uncontended: false}, 4]
-                - [{id: *16, position: 0, pauses_before: 2, is_uncontended: false}, 5]
-                - [{id: *17, position: 0, pauses_before: 2, is_uncontended: false}, 6]
-                - [&85 {id: *10, position: 1, pauses_before: 2, is_uncontended: true}, 3]
-                - [&86 {id: *11, position: 1, pauses_before: 2, is_uncontended: true}, 7]
-                - [&87 {id: *12, position: 1, pauses_before: 2, is_uncontended: true}, 8]
-                - [{id: *13, position: 1, pauses_before: 2, is_uncontended: true}, 9]
-                reached: 2
+                - *38
+                - [*58, 3]
+                - [*74, 4]
+                - [*76, 2]
+                - [*66, 5]
+                - *77
+                - *78
+                - *79
+                - *80
+                reached: 1
                 exchanges: *35
                 endings: *36
                 logs: {}
                 state:
-                  clock: {start: 1798793188.230995, length: 1.3209128379821777}
+                  clock: {start: 1798831379.280455, length: 1.0523560047149658}
                   changes:
                   - *21
                   - *22
-                  - {table: *23, row: ["16", "1"], count: 1}
+                  - {table: *23, row: ["15", "1"], count: 1}
                   calls: []
                   violation: null
                   keys: []
@@ -517,32 +518,42 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *70
-                  states: [[[Absent], [{Expiring: 2983}]], [[Absent], [{Expiring: 2983}]], [[{Expiring: 9830}], [{Expiring: 9795}]], [[{Expiring: 9765}], [{Expiring: 9746}]], [[{Expiring: 9723}], [{Expiring: 9718}]], [[{Expiring: 9699}], [{Expiring: 9660}]], [[{Expiring: 9607}], [{Expiring: 9546}]], [[{Expiring: 9515}], [{Expiring: 9493}]], [[{Expiring: 9465}], [{Expiring: 9457}]], [[{Expiring: 9418}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2980}]], [[{Expiring: 9854}], [{Expiring: 9828}]], [[Absent], [{Expiring: 2999}]], [[{Expiring: 9888}], [{Expiring: 9873}]], [[{Expiring: 9841}], [{Expiring: 9811}]], [[{Expiring: 9776}], [{Expiring: 9756}]], [[{Expiring: 9727}], [{Expiring: 9705}]], [[{Expiring: 9664}], [{Expiring: 9636}]], [[{Expiring: 9626}], [{Expiring: 9621}]], [[{Expiring: 9600}], [Absent]]]
             has_references: false
-          - trial: {plan: &80 {order: [A, B], pauses: [*59, *64], swaps_workers: false}, conditions: *70, is_replay: false}
+          - trial: {plan: &81 {order: [A, B], pauses: [*15, *10], swaps_workers: false}, conditions: *70, is_replay: false}
             run:
               Ok:
-                plan: *80
+                plan: *81
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 51ddeac3c91d47eebb4\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "51ddeac3c91d47eebb44e767b439a834", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item d4b10440d3684b8f8ac\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd4b10440d3684b8f8ac721c66fddbded', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *26
-                - *27
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 6004abbb5f0e40deba2\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6004abbb5f0e40deba289bbfcbc579ea", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 67e2225ed3474d43896\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "67e2225ed3474d438967cbb9c4045bcc", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *30
+                - *27
                 - *28
-                - {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "6004abbb5f0e40deba2\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "67e2225ed3474d43896\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *31
-                - {slot: B, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "6004abbb5f0e40deba2\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "67e2225ed3474d43896\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *32
-                events: *81
-                trace: *82
-                reached: 1
+                events: [{Answered: 0}, {Paused: 1}, {LockExpired: A}, {Answered: 2}, {Paused: 3}, {Answered: 1}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}, {Answered: 3}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
+                trace:
+                - *37
+                - *63
+                - [{id: *15, position: 0, pauses_before: 2, is_uncontended: false}, 1]
+                - [{id: *59, position: 0, pauses_before: 2, is_uncontended: false}, 4]
+                - [{id: *16, position: 0, pauses_before: 2, is_uncontended: false}, 5]
+                - [{id: *17, position: 0, pauses_before: 2, is_uncontended: false}, 6]
+                - [*82, 3]
+                - [*83, 7]
+                - [*84, 8]
+                - [{id: *13, position: 1, pauses_before: 2, is_uncontended: true}, 9]
+                reached: 2
                 exchanges: *35
                 endings: *36
                 logs: {}
                 state:
-                  clock: {start: 1798793189.8256226, length: 1.2606394290924072}
+                  clock: {start: 1798831381.3238642, length: 0.8257842063903809}
                   changes:
                   - *21
                   - *22
@@ -556,42 +567,32 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *70
-                  states: [[[Absent], [{Expiring: 2961}]], [[{Expiring: 9830}], [{Expiring: 9786}]], [[Absent], [{Expiring: 2976}]], [[{Expiring: 9848}], [{Expiring: 9831}]], [[{Expiring: 9802}], [{Expiring: 9778}]], [[{Expiring: 9747}], [{Expiring: 9730}]], [[{Expiring: 9683}], [{Expiring: 9671}]], [[{Expiring: 9611}], [{Expiring: 9590}]], [[{Expiring: 9559}], [{Expiring: 9551}]], [[{Expiring: 9530}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2965}]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9879}], [{Expiring: 9855}]], [[{Expiring: 9843}], [{Expiring: 9830}]], [[{Expiring: 9804}], [{Expiring: 9793}]], [[{Expiring: 9792}], [{Expiring: 9791}]], [[{Expiring: 9746}], [{Expiring: 9741}]], [[{Expiring: 9730}], [{Expiring: 9728}]], [[{Expiring: 9709}], [{Expiring: 9706}]], [[{Expiring: 9689}], [Absent]]]
             has_references: false
-          - trial: {plan: &83 {order: [A, B], pauses: [*18, *10], swaps_workers: false}, conditions: *70, is_replay: false}
+          - trial: {plan: &85 {order: [A, B], pauses: [*59, *64], swaps_workers: false}, conditions: *70, is_replay: false}
             run:
               Ok:
-                plan: *83
+                plan: *85
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item a7572490cdb841d0a18\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a7572490cdb841d0a188f674e5d2e5af', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 4b267adc2fb04a8e90b\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "4b267adc2fb04a8e90ba4ae4df69528d", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *26
                 - *27
-                - *28
-                - {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "a7572490cdb841d0a18\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - *29
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 399f829a206a4571986\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "399f829a206a45719861213c0da33e67", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 89a189c9089d46f49e5\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "89a189c9089d46f49e5e23e7af58d4e8", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *30
+                - *28
+                - {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "89a189c9089d46f49e5\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *31
-                - {slot: B, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {LockExpired: A}, {Answered: 6}, {Paused: 7}, {Answered: 5}, {Ended: A}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
-                trace:
-                - *37
-                - *38
-                - *39
-                - *40
-                - *41
-                - *84
-                - [{id: *18, position: 0, pauses_before: 2, is_uncontended: false}, 5]
-                - [*85, 7]
-                - [*86, 8]
-                - [*87, 9]
-                reached: 2
+                - {slot: B, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "89a189c9089d46f49e5\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - *32
+                events: *86
+                trace: *87
+                reached: 1
                 exchanges: *35
                 endings: *36
                 logs: {}
                 state:
-                  clock: {start: 1798793191.3137615, length: 1.0393173694610596}
+                  clock: {start: 1798831382.2735145, length: 0.7279386520385742}
                   changes:
                   - *21
                   - *22
@@ -605,16 +606,126 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *70
-                  states: [[[Absent], [{Expiring: 2990}]], [[{Expiring: 9876}], [{Expiring: 9845}]], [[{Expiring: 9819}], [{Expiring: 9800}]], [[{Expiring: 9778}], [{Expiring: 9748}]], [[{Expiring: 9732}], [{Expiring: 9716}]], [[Absent], [{Expiring: 2985}]], [[{Expiring: 9841}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2989}]], [[{Expiring: 9907}], [{Expiring: 9897}]], [[Absent], [{Expiring: 2992}]], [[{Expiring: 9902}], [{Expiring: 9885}]], [[{Expiring: 9858}], [{Expiring: 9844}]], [[{Expiring: 9823}], [{Expiring: 9819}]], [[{Expiring: 9809}], [{Expiring: 9797}]], [[{Expiring: 9773}], [{Expiring: 9742}]], [[{Expiring: 9740}], [{Expiring: 9740}]], [[{Expiring: 9737}], [Absent]]]
+            has_references: false
+          - trial: {plan: *57, conditions: &90 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Timeout}}, is_replay: false}
+            run:
+              Ok:
+                plan: *57
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item cbe9779e90a7422dbe1\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'cbe9779e90a7422dbe17f779c6737bc8', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *26
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 1688765eac414b678b5\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1688765eac414b678b56e0f05efbf530", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *27
+                - *28
+                - {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "cbe9779e90a7422dbe1\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - *29
+                events: *88
+                trace: *89
+                reached: 1
+                exchanges: *61
+                endings: *62
+                logs: {}
+                state:
+                  clock: {start: 1798831383.2445037, length: 0.5303983688354492}
+                  changes:
+                  - *21
+                  - *22
+                  - {table: *23, row: ["19", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *24
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *90
+                  states: [[[Absent], [{Expiring: 2995}]], [[{Expiring: 15985}], [{Expiring: 15974}]], [[{Expiring: 15937}], [{Expiring: 15896}]], [[{Expiring: 15880}], [{Expiring: 15861}]], [[{Expiring: 15834}], [{Expiring: 15801}]], [[{Expiring: 15788}], [{Expiring: 15772}]], [[{Expiring: 15745}], [Absent]]]
+            has_references: false
+          - trial: {plan: *57, conditions: &91 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Error}}, is_replay: false}
+            run:
+              Ok:
+                plan: *57
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 21b3100c94e34dd2a65\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "21b3100c94e34dd2a65e0f92e4c1984e", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *26
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 5d76c9f40de847f6847\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "5d76c9f40de847f684729bf250944662", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Error: {message: locklab_source_probe, conflict: null}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: Reject, overlaps_job: false, follows_response: false}
+                - *27
+                - *28
+                - {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "21b3100c94e34dd2a65\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - *29
+                events: *88
+                trace: *89
+                reached: 1
+                exchanges: &92 [*42, {slot: B, request: POST /get_then_del, status: 500, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>500 Internal Server Error</title>\n<h1>Internal Server Error</h1>\n<p>The server encountered an internal error and was unable to complete your request. Either the server is overloaded or there is an error in the application.</p>\n"}]
+                endings: &93 {A: *20, B: {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 500\n"}}
+                logs:
+                  B: "[2027-01-01 19:23:04,282] ERROR in app: Exception on /get_then_del [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 155, in view\n    with lock():\n  File \"/usr/lib/python3.11/contextlib.py\", line 137, in __enter__\n    return next(self.gen)\n           ^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 86, in lease\n    token = acquire(ttl)\n            ^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 76, in acquire\n    require(store.set(KEY, token, nx=True, ex=ttl))\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1437, in read_response\n    raise response\nredis.exceptions.ResponseError: REJECTED locklab_source_probe\n127.0.0.1 - - [01/Jan/2027 19:23:04] \"\e[35m\e[1mPOST /get_then_del HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798831383.8766143, length: 0.9171371459960938}
+                  changes:
+                  - *21
+                  - *22
+                  - {table: *23, row: ["20", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *24
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *91
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 15982}], [{Expiring: 15981}]], [[{Expiring: 15814}], [{Expiring: 15788}]], [[{Expiring: 15763}], [{Expiring: 15750}]], [[{Expiring: 15732}], [{Expiring: 15730}]], [[{Expiring: 15709}], [{Expiring: 15690}]], [[{Expiring: 15678}], [Absent]]]
+            has_references: false
+          - trial: {plan: *57, conditions: &94 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Disconnect}}, is_replay: false}
+            run:
+              Ok:
+                plan: *57
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 85f44149785a4d6e81a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "85f44149785a4d6e81a5892a7fa55a78", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *26
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 6e3abca69dc046408e3\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6e3abca69dc046408e3225204a540cb4", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
+                - *27
+                - *28
+                - {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "85f44149785a4d6e81a\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - *29
+                events: *88
+                trace: *89
+                reached: 1
+                exchanges: *92
+                endings: *93
+                logs:
+                  B: "[2027-01-01 19:23:05,269] ERROR in app: Exception on /get_then_del [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 155, in view\n    with lock():\n  File \"/usr/lib/python3.11/contextlib.py\", line 137, in __enter__\n    return next(self.gen)\n           ^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 86, in lease\n    token = acquire(ttl)\n            ^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 76, in acquire\n    require(store.set(KEY, token, nx=True, ex=ttl))\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 132, in call_with_retry\n    raise error\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1407, in read_response\n    response = self._parser.read_response(\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 238, in read_response\n    self.read_from_socket(timeout=timeout)\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 194, in read_from_socket\n    raise ConnectionError(SERVER_CLOSED_CONNECTION_ERROR)\nredis.exceptions.ConnectionError: Connection closed by server.\n127.0.0.1 - - [01/Jan/2027 19:23:05] \"\e[35m\e[1mPOST /get_then_del HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798831384.977632, length: 0.6058733463287354}
+                  changes:
+                  - *21
+                  - *22
+                  - {table: *23, row: ["21", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *24
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *94
+                  states: [[[Absent], [{Expiring: 2995}]], [[{Expiring: 15984}], [{Expiring: 15970}]], [[{Expiring: 15930}], [{Expiring: 15914}]], [[{Expiring: 15899}], [{Expiring: 15887}]], [[{Expiring: 15884}], [{Expiring: 15878}]], [[{Expiring: 15862}], [{Expiring: 15860}]], [[{Expiring: 15851}], [Absent]]]
             has_references: false
         sources:
           "0":
             was_tried: true
-            traces: [[*14, [{file: shop.py, line: 76, function: acquire, is_package: false}, {file: shop.py, line: 86, function: lease, is_package: false}, &88 {file: shop.py, line: 155, function: view, is_package: false}]]]
+            traces: [[*14, [{file: shop.py, line: 76, function: acquire, is_package: false}, {file: shop.py, line: 86, function: lease, is_package: false}, &95 {file: shop.py, line: 155, function: view, is_package: false}]]]
             naming_table: []
-          "7":
+          "3":
             was_tried: true
-            traces: [[*18, [{file: shop.py, line: 177, function: null, is_package: false}, {file: shop.py, line: 90, function: lease, is_package: false}, *88]]]
+            traces: [[*18, [{file: shop.py, line: 177, function: null, is_package: false}, {file: shop.py, line: 90, function: lease, is_package: false}, *95]]]
             naming_table: []
         failure: null
   unchecked: []

@@ -20,265 +20,270 @@ Checked:
     progress: {coverage: {run: [4, 0], missed: [0, 0], pending: [14, 4]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
     evidence:
-      serial: &50
-      - plan: &35 {order: [A, Worker, Worker, B], pauses: [], swaps_workers: false}
+      serial: &52
+      - plan: &34 {order: [A, Worker, Worker, B], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item cfb95cf1cea84b92bba\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes 'cfb95cf1cea84b92bba303875c9eecee', [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded cfb95cf1c\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded cfb95cf1cea84b92bba303875c9eecee'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - &7 {slot: Worker1, statement: &3 {Sql: [[SELECT stock FROM items WHERE id = $1, ["1"]]]}, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &54 {Rows: {columns: [stock], first: ["1"], count: 1}}, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &8 {slot: Worker1, statement: &55 {Sql: [[UPDATE items SET stock = $1 WHERE id = $2, ["0", "1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &9 {slot: Worker1, statement: &56 {Sql: [[INSERT INTO orders (item) VALUES ($1), ["1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 5e27dcd7f09e4502882\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "5e27dcd7f09e4502882159563eeabedf", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 5e27dcd7f\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 5e27dcd7f09e4502882159563eeabedf'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - &7 {slot: Worker1, statement: &2 {Sql: [[SELECT stock FROM items WHERE id = $1, ["1"]]]}, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &38 {Rows: {columns: [stock], first: ["1"], count: 1}}, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &8 {slot: Worker1, statement: &39 {Sql: [[UPDATE items SET stock = $1 WHERE id = $2, ["0", "1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &9 {slot: Worker1, statement: &40 {Sql: [[INSERT INTO orders (item) VALUES ($1), ["1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &10 {slot: Worker1, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item cfb95cf1cea84b92bba\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'cfb95cf1cea84b92bba303875c9eecee'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: Worker1, statement: &2 {Redis: {name: BLPOP, text: BLPOP jobs 1, arguments: [!bytes 'jobs', [49]], keys: [[BLPOP, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "jobs unguarded d9fbbcc75\u2026"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-        - &11 {slot: Worker2, statement: *2, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: nil}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item d9fbbcc757f04062999\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes 'd9fbbcc757f04062999b9fba9fc98f4d', [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded d9fbbcc75\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded d9fbbcc757f04062999b9fba9fc98f4d'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - &12 {slot: Worker1, statement: *3, preamble: [BEGIN], session: {Sql: 6}, stage: Delivered, reply: &89 {Rows: {columns: [stock], first: ["0"], count: 1}}, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &13 {slot: Worker1, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 6}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item d9fbbcc757f04062999\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'd9fbbcc757f04062999b9fba9fc98f4d'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &14 {slot: Worker1, statement: *2, preamble: [], session: {Sql: 3}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-        - &15 {slot: Worker2, statement: *2, preamble: [], session: {Sql: 4}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-        events: &36 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 9}, {Answered: 10}, {Answered: 7}, {Ended: B}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Answered: 8}]
-        trace: &37
-        - &39 [{id: &23 {actor: A, label: 2982580327, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &40 [{id: &24 {actor: A, label: 141525960, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &18 [&59 {id: &67 {actor: Worker, label: 3463327077, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: false}, 2]
-        - &19 [&60 {id: &46 {actor: Worker, label: 3930722962, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: false}, 3]
-        - &20 [&61 {id: &47 {actor: Worker, label: 2716631783, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: false}, 4]
-        - &21 [&62 {id: &48 {actor: Worker, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: false}, 5]
-        - &22 [&63 {id: &49 {actor: Worker, label: 3734284756, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: false}, 6]
-        - &68 [{id: &16 {actor: B, label: 2982580327, occurrence: 0}, position: 3, pauses_before: 0, is_uncontended: false}, 9]
-        - &69 [{id: &17 {actor: B, label: 141525960, occurrence: 0}, position: 3, pauses_before: 0, is_uncontended: false}, 10]
-        - &25 [{id: &70 {actor: Worker, label: 3463327077, occurrence: 1}, position: 1, pauses_before: 0, is_uncontended: false}, 11]
-        - &26 [{id: &71 {actor: Worker, label: 860606716, occurrence: 1}, position: 1, pauses_before: 0, is_uncontended: false}, 12]
-        - &27 [{id: &72 {actor: Worker, label: 3734284756, occurrence: 1}, position: 1, pauses_before: 0, is_uncontended: false}, 13]
+        - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 5e27dcd7f09e4502882\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "5e27dcd7f09e4502882159563eeabedf"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &11 {slot: Worker1, statement: &3 {Redis: {name: BLPOP, text: BLPOP jobs 1, arguments: [!bytes 'jobs', [49]], keys: [[BLPOP, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 03afc58b1cfa4d4383f\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "03afc58b1cfa4d4383f7b3be54a31620", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 03afc58b1\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 03afc58b1cfa4d4383f7b3be54a31620'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - &12 {slot: Worker2, statement: *2, preamble: [BEGIN], session: {Sql: 5}, stage: Delivered, reply: &61 {Rows: {columns: [stock], first: ["0"], count: 1}}, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &13 {slot: Worker2, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: Worker2, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 03afc58b1cfa4d4383f\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "03afc58b1cfa4d4383f7b3be54a31620"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &14 {slot: Worker2, statement: *3, preamble: [], session: {Sql: 6}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+        events: &35 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 8}, {Answered: 9}, {Ended: B}, {Answered: 10}, {Answered: 11}, {Answered: 12}]
+        trace: &36
+        - &41 [{id: &22 {actor: A, label: 2982580327, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &42 [{id: &23 {actor: A, label: 141525960, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &17 [{id: &43 {actor: Worker, label: 3463327077, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: false}, 2]
+        - &18 [{id: &44 {actor: Worker, label: 3930722962, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: false}, 3]
+        - &19 [{id: &45 {actor: Worker, label: 2716631783, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: false}, 4]
+        - &20 [{id: &46 {actor: Worker, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: false}, 5]
+        - &21 [{id: &47 {actor: Worker, label: 3734284756, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: false}, 6]
+        - [{id: &15 {actor: B, label: 2982580327, occurrence: 0}, position: 3, pauses_before: 0, is_uncontended: false}, 8]
+        - [{id: &16 {actor: B, label: 141525960, occurrence: 0}, position: 3, pauses_before: 0, is_uncontended: false}, 9]
+        - &24 [{id: &72 {actor: Worker, label: 3463327077, occurrence: 1}, position: 2, pauses_before: 0, is_uncontended: false}, 10]
+        - &25 [{id: &73 {actor: Worker, label: 860606716, occurrence: 1}, position: 2, pauses_before: 0, is_uncontended: false}, 11]
+        - &26 [{id: &74 {actor: Worker, label: 3734284756, occurrence: 1}, position: 2, pauses_before: 0, is_uncontended: false}, 12]
         reached: 0
-        exchanges: &38 [&29 {slot: A, request: POST /job_only, status: 202, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'queued'}, &28 {slot: B, request: POST /job_only, status: 202, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'queued'}]
-        endings: &30 {A: &4 {has_succeeded: true, exit: {Code: 0}, stdout: queued, stderr: ""}, B: *4}
+        exchanges: &37 [&28 {slot: A, request: POST /job_only, status: 202, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'queued'}, &27 {slot: B, request: POST /job_only, status: 202, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'queued'}]
+        endings: &29 {A: &4 {has_succeeded: true, exit: {Code: 0}, stdout: queued, stderr: ""}, B: *4}
         logs: {}
         state:
-          clock: {start: 1798795083.853783, length: 1.9741079807281494}
+          has_fetched_job: true
+          clock: {start: 1798831569.1258266, length: 1.023390293121338}
           changes:
-          - &31
+          - &30
             table: &5 {name: items, columns: [&6 {name: id, is_key: true, data_type: "", is_generated: false}, {name: stock, is_key: false, data_type: "", is_generated: false}, {name: fence, is_key: false, data_type: "", is_generated: false}], quoted: public.items, is_view: false}
             row: ["1", "0", "0"]
             count: 1
-          - &32
+          - &31
             table: *5
             row: ["1", "1", "0"]
             count: -1
-          - {table: &33 {name: orders, columns: [*6, {name: item, is_key: false, data_type: "", is_generated: false}], quoted: public.orders, is_view: false}, row: ["3", "1"], count: 1}
+          - {table: &32 {name: orders, columns: [*6, {name: item, is_key: false, data_type: "", is_generated: false}], quoted: public.orders, is_view: false}, row: ["3", "1"], count: 1}
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &34 [12542, 20879, 22263, 29412, 33361, 33823, 34435, 37257, 37943, 38315, 39899, 40127, 41381, 41431, 42983, 43073, 43991, 44085, 44981, 44985, 45515, 46065]
+          ports: &33 [12159, 17696, 20612, 24802, 32877, 33529, 34673, 35305, 36605, 36929, 38369, 38455, 38797, 39157, 39409, 40103, 41221, 42213, 43343, 43493, 44089, 44541]
           delay_queues: []
           has_unread_keys: false
-      - plan: &53 {order: [B, Worker, Worker, A], pauses: [], swaps_workers: false}
+      - plan: &55 {order: [B, Worker, Worker, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 1f37b6705efb49dbb36\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "1f37b6705efb49dbb368d77be173b467", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 1f37b6705\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 1f37b6705efb49dbb368d77be173b467'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 6d00625bbada4ed3998\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "6d00625bbada4ed3998eebff19188773", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 6d00625bb\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 6d00625bbada4ed3998eebff19188773'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *7
         - *8
         - *9
         - *10
-        - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 1f37b6705efb49dbb36\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "1f37b6705efb49dbb368d77be173b467"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: Worker1, statement: *2, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "jobs unguarded 9800ad43e\u2026"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 6d00625bbada4ed3998\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "6d00625bbada4ed3998eebff19188773"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *11
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 9800ad43ee094582928\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "9800ad43ee094582928ad387f8fad3c4", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 9800ad43e\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 9800ad43ee094582928ad387f8fad3c4'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 901e7977f07e44b7a43\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "901e7977f07e44b7a43c253e8427b6aa", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 901e7977f\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 901e7977f07e44b7a43c253e8427b6aa'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *12
         - *13
-        - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 9800ad43ee094582928\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "9800ad43ee094582928ad387f8fad3c4"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: Worker2, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 901e7977f07e44b7a43\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "901e7977f07e44b7a43c253e8427b6aa"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *14
-        - *15
-        events: [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 9}, {Answered: 10}, {Answered: 7}, {Ended: A}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Answered: 8}]
+        events: &62 [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 8}, {Answered: 9}, {Ended: A}, {Answered: 10}, {Answered: 11}, {Answered: 12}]
         trace:
-        - &82 [&57 {id: *16, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &83 [&58 {id: *17, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &63 [{id: *15, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &64 [{id: *16, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - *17
         - *18
         - *19
         - *20
         - *21
-        - *22
-        - &64 [{id: *23, position: 3, pauses_before: 0, is_uncontended: false}, 9]
-        - &65 [{id: *24, position: 3, pauses_before: 0, is_uncontended: false}, 10]
+        - &70 [{id: *22, position: 3, pauses_before: 0, is_uncontended: false}, 8]
+        - &71 [{id: *23, position: 3, pauses_before: 0, is_uncontended: false}, 9]
+        - *24
         - *25
         - *26
-        - *27
         reached: 0
-        exchanges: &66 [*28, *29]
-        endings: *30
+        exchanges: &75 [*27, *28]
+        endings: *29
         logs: {}
         state:
-          clock: {start: 1798795085.926165, length: 2.065032958984375}
+          has_fetched_job: true
+          clock: {start: 1798831570.240408, length: 0.956881046295166}
           changes:
+          - *30
           - *31
-          - *32
-          - {table: *33, row: ["4", "1"], count: 1}
+          - {table: *32, row: ["4", "1"], count: 1}
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: *34
+          ports: *33
           delay_queues: []
           has_unread_keys: false
-      - plan: *35
+      - plan: *34
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item b54aaf911de6426dbc6\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes 'b54aaf911de6426dbc601c47e0e9daf3', [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded b54aaf911\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded b54aaf911de6426dbc601c47e0e9daf3'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 7b1d040e47864bfea76\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "7b1d040e47864bfea7670588ec2ae243", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 7b1d040e4\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 7b1d040e47864bfea7670588ec2ae243'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *7
         - *8
         - *9
         - *10
-        - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item b54aaf911de6426dbc6\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'b54aaf911de6426dbc601c47e0e9daf3'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: Worker1, statement: *2, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "jobs unguarded dea88b274\u2026"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 7b1d040e47864bfea76\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "7b1d040e47864bfea7670588ec2ae243"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *11
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item dea88b27414c4c42a9a\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes 'dea88b27414c4c42a9a5017ed29becbb', [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded dea88b274\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded dea88b27414c4c42a9a5017ed29becbb'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 24c9d28cbd824bc6a4d\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "24c9d28cbd824bc6a4d02daf21ce3bae", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 24c9d28cb\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 24c9d28cbd824bc6a4d02daf21ce3bae'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *12
         - *13
-        - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item dea88b27414c4c42a9a\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'dea88b27414c4c42a9a5017ed29becbb'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: Worker2, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 24c9d28cbd824bc6a4d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "24c9d28cbd824bc6a4d02daf21ce3bae"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *14
-        - *15
-        events: *36
-        trace: *37
+        events: *35
+        trace: *36
         reached: 0
-        exchanges: *38
-        endings: *30
+        exchanges: *37
+        endings: *29
         logs: {}
         state:
-          clock: {start: 1798795088.0752647, length: 2.0888872146606445}
+          has_fetched_job: true
+          clock: {start: 1798831571.2897136, length: 0.835517168045044}
           changes:
+          - *30
           - *31
-          - *32
-          - {table: *33, row: ["5", "1"], count: 1}
+          - {table: *32, row: ["5", "1"], count: 1}
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: *34
+          ports: *33
           delay_queues: []
           has_unread_keys: false
       order_varies: false
       entries:
-      - &51
+      - &53
         Reference:
-          plan: &41 {order: [A, Worker, Worker], pauses: [], swaps_workers: false}
+          plan: &48 {order: [A, Worker, Worker], pauses: [], swaps_workers: false}
           fault: null
           steps:
-          - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 89052bae70be45b3b25\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "89052bae70be45b3b2584b061e5eb70b", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 89052bae7\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 89052bae70be45b3b2584b061e5eb70b'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item cadb3a21d1a74be4981\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes 'cadb3a21d1a74be49811907035d78ade', [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded cadb3a21d\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded cadb3a21d1a74be49811907035d78ade'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - &56 {slot: Worker2, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *38, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &57 {slot: Worker2, statement: *39, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &58 {slot: Worker2, statement: *40, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &59 {slot: Worker2, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: Worker2, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item cadb3a21d1a74be4981\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'cadb3a21d1a74be49811907035d78ade'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &60 {slot: Worker2, statement: *3, preamble: [], session: {Sql: 3}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+          events: &49 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}]
+          trace:
+          - *41
+          - *42
+          - &65 [{id: *43, position: 2, pauses_before: 0, is_uncontended: false}, 2]
+          - &66 [&82 {id: *44, position: 2, pauses_before: 0, is_uncontended: false}, 3]
+          - &67 [&83 {id: *45, position: 2, pauses_before: 0, is_uncontended: false}, 4]
+          - &68 [&84 {id: *46, position: 2, pauses_before: 0, is_uncontended: false}, 5]
+          - &69 [&85 {id: *47, position: 2, pauses_before: 0, is_uncontended: false}, 6]
+          reached: 0
+          exchanges: &50 [*28]
+          endings: &51 {A: *4}
+          logs: {}
+          state:
+            has_fetched_job: true
+            clock: {start: 1798831572.8946292, length: 0.3222043514251709}
+            changes:
+            - *30
+            - *31
+            - {table: *32, row: ["7", "1"], count: 1}
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *33
+            delay_queues: []
+            has_unread_keys: false
+      - &54
+        Reference:
+          plan: *48
+          fault: null
+          steps:
+          - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item fa5657b0def24e01a8e\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes 'fa5657b0def24e01a8ef3c310906c0ef', [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded fa5657b0d\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded fa5657b0def24e01a8ef3c310906c0ef'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
           - *7
           - *8
           - *9
           - *10
-          - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 89052bae70be45b3b25\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "89052bae70be45b3b2584b061e5eb70b"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *14
-          - *15
-          events: &42 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}]
-          trace: &43
-          - *39
-          - *40
+          - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item fa5657b0def24e01a8e\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'fa5657b0def24e01a8ef3c310906c0ef'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *11
+          events: *49
+          trace:
+          - *41
+          - *42
+          - *17
           - *18
           - *19
           - *20
           - *21
-          - *22
           reached: 0
-          exchanges: &44 [*29]
-          endings: &45 {A: *4}
+          exchanges: *50
+          endings: *51
           logs: {}
           state:
-            clock: {start: 1798795092.2922046, length: 1.0029582977294922}
+            has_fetched_job: true
+            clock: {start: 1798831573.274403, length: 0.3203749656677246}
             changes:
+            - *30
             - *31
-            - *32
-            - {table: *33, row: ["7", "1"], count: 1}
+            - {table: *32, row: ["8", "1"], count: 1}
             calls: []
             violation: null
             keys: []
             expired_keys: []
-            ports: *34
-            delay_queues: []
-            has_unread_keys: false
-      - &52
-        Reference:
-          plan: *41
-          fault: null
-          steps:
-          - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 27d743a7ef584ad3886\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "27d743a7ef584ad3886c2baefb191d19", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 27d743a7e\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 27d743a7ef584ad3886c2baefb191d19'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-          - *7
-          - *8
-          - *9
-          - *10
-          - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 27d743a7ef584ad3886\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "27d743a7ef584ad3886c2baefb191d19"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *14
-          events: *42
-          trace: *43
-          reached: 0
-          exchanges: *44
-          endings: *45
-          logs: {}
-          state:
-            clock: {start: 1798795093.345677, length: 0.8904399871826172}
-            changes:
-            - *31
-            - *32
-            - {table: *33, row: ["8", "1"], count: 1}
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *34
+            ports: *33
             delay_queues: []
             has_unread_keys: false
       - Schedule:
           run:
-            plan: {order: [A, Worker, Worker, B], pauses: [*46], swaps_workers: false}
+            plan: {order: [A, Worker, Worker, B], pauses: [*44], swaps_workers: false}
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 12cad036236f4bf1a27\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "12cad036236f4bf1a27ddbb30a53b11b", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 12cad0362\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 12cad036236f4bf1a27ddbb30a53b11b'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item b5e693f991c74a55a06\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes 'b5e693f991c74a55a068dc6e88ee524d', [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded b5e693f99\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded b5e693f991c74a55a068dc6e88ee524d'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *7
             - *8
-            - &122 {slot: Worker2, statement: *2, preamble: [], session: {Sql: 3}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item cf5f65b1ad204dd0ba4\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes 'cf5f65b1ad204dd0ba42dc4b87adaaa3', [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 5d5124b0c1a04c06b1a\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "5d5124b0c1a04c06b1a6b5bd71cb9f79", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
             - *9
             - *10
-            - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 12cad036236f4bf1a27\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "12cad036236f4bf1a27ddbb30a53b11b"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &81 {slot: Worker1, statement: *2, preamble: [], session: {Sql: 5}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-            events: [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Paused: 3}, {Answered: 5}, {Ended: B}, {Answered: 3}, {Answered: 6}, {Answered: 7}, {Answered: 8}]
+            - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item b5e693f991c74a55a06\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'b5e693f991c74a55a068dc6e88ee524d'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &81 {slot: Worker1, statement: *3, preamble: [], session: {Sql: 4}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+            events: [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Ended: B}, {Answered: 3}, {Answered: 5}, {Answered: 6}, {Answered: 7}]
             trace:
-            - *39
-            - *40
-            - *18
-            - [&88 {id: *16, position: 3, pauses_before: 1, is_uncontended: false}, 5]
-            - [&92 {id: *46, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [&93 {id: *47, position: 1, pauses_before: 1, is_uncontended: false}, 6]
-            - [&94 {id: *48, position: 1, pauses_before: 1, is_uncontended: false}, 7]
-            - [&95 {id: *49, position: 1, pauses_before: 1, is_uncontended: false}, 8]
+            - *41
+            - *42
+            - *17
+            - [&89 {id: *15, position: 3, pauses_before: 1, is_uncontended: false}, 4]
+            - [&90 {id: *44, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - &91 [{id: *45, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - &92 [&110 {id: *46, position: 1, pauses_before: 1, is_uncontended: false}, 6]
+            - &93 [&111 {id: *47, position: 1, pauses_before: 1, is_uncontended: false}, 7]
             reached: 1
-            exchanges: &79 [*29, {slot: B, request: POST /job_only, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>409 Conflict</title>\n<h1>Conflict</h1>\n<p>A conflict happened while processing the request. The resource might have been modified while the request was being processed.</p>\n"}]
-            endings: &80 {A: *4, B: &84 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
+            exchanges: &79 [*28, {slot: B, request: POST /job_only, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>409 Conflict</title>\n<h1>Conflict</h1>\n<p>A conflict happened while processing the request. The resource might have been modified while the request was being processed.</p>\n"}]
+            endings: &80 {A: *4, B: &86 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
             logs: {}
             state:
-              clock: {start: 1798795090.38191, length: 1.8063714504241943}
+              has_fetched_job: true
+              clock: {start: 1798831572.2891552, length: 0.5627148151397705}
               changes:
+              - *30
               - *31
-              - *32
-              - {table: *33, row: ["6", "1"], count: 1}
+              - {table: *32, row: ["6", "1"], count: 1}
               calls: []
               violation: null
               keys: []
               expired_keys: []
-              ports: *34
+              ports: *33
               delay_queues: []
               has_unread_keys: false
           number: 1
@@ -290,190 +295,179 @@ Checked:
     locks:
     - operations: [null, false]
       baseline:
-        serial: *50
+        serial: *52
         order_varies: false
         entries:
-        - *51
-        - *52
+        - *53
+        - *54
         - Reference:
-            plan: *53
+            plan: *55
             fault: null
             steps:
-            - {slot: Worker2, statement: *2, preamble: [], session: {Sql: 1}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 216db2678be04e358b0\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "216db2678be04e358b0eadbb46744218", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 216db2678\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 216db2678be04e358b0eadbb46744218'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - {slot: Worker1, statement: *3, preamble: [BEGIN], session: {Sql: 3}, stage: Delivered, reply: *54, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: Worker1, statement: *55, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *1, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: Worker1, statement: *56, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *1, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: Worker1, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 216db2678be04e358b0\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "216db2678be04e358b0eadbb46744218"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: Worker1, statement: *2, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "jobs unguarded a88a0c3a4\u2026"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item a88a0c3a41e647f191c\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes 'a88a0c3a41e647f191cc05d8124ff525', [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded a88a0c3a4\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded a88a0c3a41e647f191cc05d8124ff525'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - *12
-            - *13
-            - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item a88a0c3a41e647f191c\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'a88a0c3a41e647f191cc05d8124ff525'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &73 {slot: Worker1, statement: *2, preamble: [], session: {Sql: 4}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-            events: [{Answered: 1}, {Answered: 2}, {Ended: B}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 9}, {Answered: 10}, {Answered: 8}, {Ended: A}, {Answered: 11}, {Answered: 12}, {Answered: 13}]
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 0d0aa6967bfe40a3a5c\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "0d0aa6967bfe40a3a5cb256875c751ca", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 0d0aa6967\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 0d0aa6967bfe40a3a5cb256875c751ca'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - *56
+            - *57
+            - *58
+            - *59
+            - {slot: Worker2, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 0d0aa6967bfe40a3a5c\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "0d0aa6967bfe40a3a5cb256875c751ca"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *60
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 71d0f830f672450e93c\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "71d0f830f672450e93c4a4e2175be337", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 71d0f830f\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 71d0f830f672450e93c4a4e2175be337'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - &76 {slot: Worker1, statement: *2, preamble: [BEGIN], session: {Sql: 5}, stage: Delivered, reply: *61, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &77 {slot: Worker1, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 71d0f830f672450e93c\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "71d0f830f672450e93c4a4e2175be337"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &78 {slot: Worker1, statement: *3, preamble: [], session: {Sql: 6}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+            events: *62
             trace:
-            - [*57, 1]
-            - [*58, 2]
-            - [*59, 3]
-            - [*60, 4]
-            - [*61, 5]
-            - [*62, 6]
-            - [*63, 7]
+            - *63
             - *64
             - *65
-            - *25
-            - *26
-            - *27
+            - *66
+            - *67
+            - *68
+            - *69
+            - *70
+            - *71
+            - [{id: *72, position: 1, pauses_before: 0, is_uncontended: false}, 10]
+            - [{id: *73, position: 1, pauses_before: 0, is_uncontended: false}, 11]
+            - [{id: *74, position: 1, pauses_before: 0, is_uncontended: false}, 12]
             reached: 0
-            exchanges: *66
-            endings: *30
+            exchanges: *75
+            endings: *29
             logs: {}
             state:
-              clock: {start: 1798795108.7467675, length: 1.6016685962677002}
+              has_fetched_job: true
+              clock: {start: 1798831580.4088957, length: 0.7321681976318359}
               changes:
+              - *30
               - *31
-              - *32
-              - {table: *33, row: ["18", "1"], count: 1}
+              - {table: *32, row: ["19", "1"], count: 1}
               calls: []
               violation: null
               keys: []
               expired_keys: []
-              ports: *34
+              ports: *33
               delay_queues: []
               has_unread_keys: false
         - Reference:
             plan: {order: [A, Worker, Worker, B], pauses: [], swaps_workers: true}
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 6564fcb256d54074bef\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "6564fcb256d54074befb667f31edf133", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 6564fcb25\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 6564fcb256d54074befb667f31edf133'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - *7
-            - *8
-            - *9
-            - *10
-            - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 6564fcb256d54074bef\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "6564fcb256d54074befb667f31edf133"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: Worker1, statement: *2, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "jobs unguarded f94bd1df6\u2026"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-            - *15
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item f94bd1df65834c478bd\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes 'f94bd1df65834c478bd3de113087d505', [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded f94bd1df6\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded f94bd1df65834c478bd3de113087d505'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - *12
-            - *13
-            - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item f94bd1df65834c478bd\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'f94bd1df65834c478bd3de113087d505'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *14
-            events: &85 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 9}, {Answered: 10}, {Answered: 7}, {Ended: B}, {Answered: 11}, {Answered: 12}, {Answered: 13}]
-            trace:
-            - *39
-            - *40
-            - &74 [{id: *67, position: 2, pauses_before: 0, is_uncontended: false}, 2]
-            - &104 [&75 {id: *46, position: 2, pauses_before: 0, is_uncontended: false}, 3]
-            - &105 [&76 {id: *47, position: 2, pauses_before: 0, is_uncontended: false}, 4]
-            - &123 [&77 {id: *48, position: 2, pauses_before: 0, is_uncontended: false}, 5]
-            - [&78 {id: *49, position: 2, pauses_before: 0, is_uncontended: false}, 6]
-            - *68
-            - *69
-            - [{id: *70, position: 2, pauses_before: 0, is_uncontended: false}, 11]
-            - [{id: *71, position: 2, pauses_before: 0, is_uncontended: false}, 12]
-            - [{id: *72, position: 2, pauses_before: 0, is_uncontended: false}, 13]
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item fafc1a0073194ca5b22\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes 'fafc1a0073194ca5b223dbcf53a9b659', [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded fafc1a007\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded fafc1a0073194ca5b223dbcf53a9b659'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - *56
+            - *57
+            - *58
+            - *59
+            - {slot: Worker2, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item fafc1a0073194ca5b22\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'fafc1a0073194ca5b223dbcf53a9b659'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *60
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 15593c6e72ed4bf2abc\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "15593c6e72ed4bf2abc58aaddb71b73d", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 15593c6e7\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 15593c6e72ed4bf2abc58aaddb71b73d'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - *76
+            - *77
+            - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 15593c6e72ed4bf2abc\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "15593c6e72ed4bf2abc58aaddb71b73d"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *78
+            events: *35
+            trace: *36
             reached: 0
-            exchanges: *38
-            endings: *30
+            exchanges: *37
+            endings: *29
             logs: {}
             state:
-              clock: {start: 1798795110.369887, length: 2.0781984329223633}
+              has_fetched_job: true
+              clock: {start: 1798831581.2250302, length: 0.8021345138549805}
               changes:
+              - *30
               - *31
-              - *32
-              - {table: *33, row: ["19", "1"], count: 1}
+              - {table: *32, row: ["20", "1"], count: 1}
               calls: []
               violation: null
               keys: []
               expired_keys: []
-              ports: *34
+              ports: *33
               delay_queues: []
               has_unread_keys: false
         - Reference:
             plan: {order: [A, B, Worker, Worker], pauses: [], swaps_workers: false}
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item bcf6548370bc4130a3a\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes 'bcf6548370bc4130a3a1fddb64831280', [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded bcf654837\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded bcf6548370bc4130a3a1fddb64831280'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - *7
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 6f06e869c8424d96826\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "6f06e869c8424d96826cc89faeb103f3", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-            - *8
-            - *9
-            - *10
-            - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item bcf6548370bc4130a3a\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'bcf6548370bc4130a3a1fddb64831280'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *73
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 3b3a6f2ebaaa4b02982\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "3b3a6f2ebaaa4b02982486bdc96f1771", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 3b3a6f2eb\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 3b3a6f2ebaaa4b02982486bdc96f1771'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - *56
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 0976642f65c0496d889\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "0976642f65c0496d8893fd8df5d7f740", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+            - *57
+            - *58
+            - *59
+            - {slot: Worker2, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 3b3a6f2ebaaa4b02982\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "3b3a6f2ebaaa4b02982486bdc96f1771"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &94 {slot: Worker2, statement: *3, preamble: [], session: {Sql: 4}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
             events: [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}]
             trace:
-            - *39
-            - *40
-            - [{id: *16, position: 1, pauses_before: 0, is_uncontended: false}, 3]
-            - *74
-            - [*75, 4]
-            - [*76, 5]
-            - [*77, 6]
-            - [*78, 7]
+            - *41
+            - *42
+            - [{id: *15, position: 1, pauses_before: 0, is_uncontended: false}, 3]
+            - [{id: *43, position: 3, pauses_before: 0, is_uncontended: false}, 2]
+            - [{id: *44, position: 3, pauses_before: 0, is_uncontended: false}, 4]
+            - [{id: *45, position: 3, pauses_before: 0, is_uncontended: false}, 5]
+            - [{id: *46, position: 3, pauses_before: 0, is_uncontended: false}, 6]
+            - [{id: *47, position: 3, pauses_before: 0, is_uncontended: false}, 7]
             reached: 0
             exchanges: *79
             endings: *80
             logs: {}
             state:
-              clock: {start: 1798795112.4771512, length: 0.8399617671966553}
+              has_fetched_job: true
+              clock: {start: 1798831582.0850902, length: 0.4984171390533447}
               changes:
+              - *30
               - *31
-              - *32
-              - {table: *33, row: ["20", "1"], count: 1}
+              - {table: *32, row: ["21", "1"], count: 1}
               calls: []
               violation: null
               keys: []
               expired_keys: []
-              ports: *34
+              ports: *33
               delay_queues: []
               has_unread_keys: false
         - Reference:
             plan: {order: [B, A, Worker, Worker], pauses: [], swaps_workers: false}
             fault: null
             steps:
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item a8e24b2e5f6e46eb956\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes 'a8e24b2e5f6e46eb956943e133232448', [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded a8e24b2e5\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded a8e24b2e5f6e46eb956943e133232448'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - &100 {slot: Worker2, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *54, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 61988ecb1e9241e2a4a\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "61988ecb1e9241e2a4aaa7295b9b298e", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-            - &101 {slot: Worker2, statement: *55, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &102 {slot: Worker2, statement: *56, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &103 {slot: Worker2, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: Worker2, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item a8e24b2e5f6e46eb956\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'a8e24b2e5f6e46eb956943e133232448'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *15
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 0a88408a390d41e494b\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "0a88408a390d41e494be89449aec1995", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 0a88408a3\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 0a88408a390d41e494be89449aec1995'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - *7
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 10bbfcf2c02e4051936\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "10bbfcf2c02e40519363dd6dbe1cb73a", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+            - *8
+            - *9
+            - *10
+            - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 0a88408a390d41e494b\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "0a88408a390d41e494be89449aec1995"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *81
             events: [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 3}, {Ended: A}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}]
             trace:
-            - *82
-            - *83
-            - [{id: *23, position: 1, pauses_before: 0, is_uncontended: false}, 3]
-            - [{id: *67, position: 3, pauses_before: 0, is_uncontended: false}, 2]
-            - [{id: *46, position: 3, pauses_before: 0, is_uncontended: false}, 4]
-            - [{id: *47, position: 3, pauses_before: 0, is_uncontended: false}, 5]
-            - [{id: *48, position: 3, pauses_before: 0, is_uncontended: false}, 6]
-            - [{id: *49, position: 3, pauses_before: 0, is_uncontended: false}, 7]
+            - *63
+            - *64
+            - [{id: *22, position: 1, pauses_before: 0, is_uncontended: false}, 3]
+            - *65
+            - [*82, 4]
+            - [*83, 5]
+            - [*84, 6]
+            - [*85, 7]
             reached: 0
-            exchanges: [*28, {slot: A, request: POST /job_only, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>409 Conflict</title>\n<h1>Conflict</h1>\n<p>A conflict happened while processing the request. The resource might have been modified while the request was being processed.</p>\n"}]
-            endings: {A: *84, B: *4}
+            exchanges: [*27, {slot: A, request: POST /job_only, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>409 Conflict</title>\n<h1>Conflict</h1>\n<p>A conflict happened while processing the request. The resource might have been modified while the request was being processed.</p>\n"}]
+            endings: {A: *86, B: *4}
             logs: {}
             state:
-              clock: {start: 1798795113.3439927, length: 1.119084358215332}
+              has_fetched_job: true
+              clock: {start: 1798831582.6420643, length: 0.42749786376953125}
               changes:
+              - *30
               - *31
-              - *32
-              - {table: *33, row: ["21", "1"], count: 1}
+              - {table: *32, row: ["22", "1"], count: 1}
               calls: []
               violation: null
               keys: []
               expired_keys: []
-              ports: *34
+              ports: *33
               delay_queues: []
               has_unread_keys: false
       evidence:
@@ -481,277 +475,335 @@ Checked:
           holder: A
           keys: [[0, !bytes 'shop:item']]
           are_known: false
+          denied: [0]
           runs:
-          - trial: {plan: *35, conditions: &86 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false}, is_replay: false}
+          - trial: {plan: *34, conditions: &87 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false}, is_replay: false}
             run:
               Ok:
-                plan: *35
+                plan: *34
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 0066fbc241514d0da8c\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "0066fbc241514d0da8c18ce094a57968", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 0066fbc24\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 0066fbc241514d0da8c18ce094a57968'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item b606afc41157434b9a7\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes 'b606afc41157434b9a7415dfc0da9b43', [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded b606afc41\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded b606afc41157434b9a7415dfc0da9b43'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *7
                 - *8
                 - *9
                 - *10
-                - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 0066fbc241514d0da8c\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "0066fbc241514d0da8c18ce094a57968"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: Worker1, statement: *2, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "jobs unguarded ea9c99fe6\u2026"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-                - *15
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item ea9c99fe67ab4cb8abf\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes 'ea9c99fe67ab4cb8abfc002839607a3e', [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded ea9c99fe6\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded ea9c99fe67ab4cb8abfc002839607a3e'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item b606afc41157434b9a7\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'b606afc41157434b9a7415dfc0da9b43'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - *11
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 697acd9709f84dd2aa3\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "697acd9709f84dd2aa305114a277af37", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 697acd970\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 697acd9709f84dd2aa305114a277af37'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *12
                 - *13
-                - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item ea9c99fe67ab4cb8abf\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'ea9c99fe67ab4cb8abfc002839607a3e'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: Worker2, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 697acd9709f84dd2aa3\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "697acd9709f84dd2aa305114a277af37"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *14
-                events: *85
-                trace: *37
+                events: *35
+                trace: *36
                 reached: 0
-                exchanges: *38
-                endings: *30
+                exchanges: *37
+                endings: *29
                 logs: {}
                 state:
-                  clock: {start: 1798795100.4659202, length: 1.8228085041046143}
+                  has_fetched_job: true
+                  clock: {start: 1798831575.8787098, length: 0.7430930137634277}
                   changes:
+                  - *30
                   - *31
-                  - *32
-                  - {table: *33, row: ["13", "1"], count: 1}
+                  - {table: *32, row: ["13", "1"], count: 1}
                   calls: []
                   violation: null
                   keys: []
                   expired_keys: []
-                  ports: *34
+                  ports: *33
                   delay_queues: []
                   has_unread_keys: false
                 lock_watch:
-                  conditions: *86
-                  states: [[[Absent], [{Expiring: 20000}]], &98 [[{Expiring: 19997}], [{Expiring: 19995}]], [[{Expiring: 19902}], [{Expiring: 19894}]], [[{Expiring: 19887}], [{Expiring: 19876}]], [[{Expiring: 19851}], [{Expiring: 19849}]], [[{Expiring: 19835}], [{Expiring: 19831}]], [[{Expiring: 19814}], [Absent]], [[Absent], [{Expiring: 19996}]], [[{Expiring: 19994}], [{Expiring: 19980}]], [[{Expiring: 19912}], [{Expiring: 19902}]], [[{Expiring: 19900}], [{Expiring: 19882}]], [[{Expiring: 19879}], [Absent]]]
+                  conditions: *87
+                  states: [[[Absent], [{Expiring: 19986}]], [[{Expiring: 19975}], [{Expiring: 19955}]], [[{Expiring: 19881}], [{Expiring: 19878}]], [[{Expiring: 19873}], [{Expiring: 19857}]], [[{Expiring: 19853}], [{Expiring: 19851}]], [[{Expiring: 19846}], [{Expiring: 19845}]], [[{Expiring: 19842}], [Absent]], [[Absent], [{Expiring: 19990}]], [[{Expiring: 19983}], [{Expiring: 19971}]], [[{Expiring: 19908}], [{Expiring: 19905}]], [[{Expiring: 19904}], [{Expiring: 19896}]], [[{Expiring: 19883}], [Absent]]]
             has_references: false
-          - trial: {plan: &87 {order: [A, Worker, Worker, B], pauses: [*24], swaps_workers: false}, conditions: *86, is_replay: false}
+          - trial: {plan: &88 {order: [A, Worker, Worker, B], pauses: [*23], swaps_workers: false}, conditions: *87, is_replay: false}
             run:
               Ok:
-                plan: *87
+                plan: *88
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 6d1ecc6bc6a948d4b01\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "6d1ecc6bc6a948d4b0172c8ab9fcdd28", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: Worker2, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "jobs unguarded 6d1ecc6bc\u2026"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 6d1ecc6bc\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 6d1ecc6bc6a948d4b0172c8ab9fcdd28'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item f686b4d31e3c4199aad\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes 'f686b4d31e3c4199aad45c92742fffee', [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: Worker1, statement: *2, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: nil}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: Worker2, statement: *3, preamble: [BEGIN], session: {Sql: 5}, stage: Delivered, reply: *54, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: Worker2, statement: *55, preamble: [], session: {Sql: 5}, stage: Delivered, reply: *1, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: Worker2, statement: *56, preamble: [], session: {Sql: 5}, stage: Delivered, reply: *1, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: Worker2, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: Worker2, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 6d1ecc6bc6a948d4b01\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "6d1ecc6bc6a948d4b0172c8ab9fcdd28"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - &90 {slot: Worker2, statement: *2, preamble: [], session: {Sql: 2}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-                - *73
-                events: [{Answered: 0}, {Paused: 2}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Answered: 1}, {Ended: A}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 4}]
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item ae9a174b1ea14c949e5\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes 'ae9a174b1ea14c949e54d6dfd63ffbe3', [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded ae9a174b1\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded ae9a174b1ea14c949e54d6dfd63ffbe3'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 12ba492cae2f4ec089c\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "12ba492cae2f4ec089cb35961b0ede4a", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: Worker1, statement: *2, preamble: [BEGIN], session: {Sql: 3}, stage: Delivered, reply: *38, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: Worker1, statement: *39, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *1, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: Worker1, statement: *40, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *1, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: Worker1, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item ae9a174b1ea14c949e5\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'ae9a174b1ea14c949e54d6dfd63ffbe3'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - *81
+                events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Ended: B}, {Answered: 1}, {Ended: A}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}]
                 trace:
-                - *39
-                - &91 [*88, 3]
-                - [&96 {id: *24, position: 0, pauses_before: 1, is_uncontended: false}, 2]
-                - [{id: *67, position: 2, pauses_before: 1, is_uncontended: false}, 5]
-                - [{id: *46, position: 2, pauses_before: 1, is_uncontended: false}, 6]
-                - [{id: *47, position: 2, pauses_before: 1, is_uncontended: false}, 7]
-                - [&107 {id: *48, position: 2, pauses_before: 1, is_uncontended: false}, 8]
-                - [&108 {id: *49, position: 2, pauses_before: 1, is_uncontended: false}, 9]
+                - *41
+                - &95 [*89, 2]
+                - &96 [{id: *23, position: 0, pauses_before: 1, is_uncontended: false}, 1]
+                - [{id: *43, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+                - [*90, 4]
+                - *91
+                - *92
+                - *93
                 reached: 1
                 exchanges: *79
                 endings: *80
                 logs: {}
                 state:
-                  clock: {start: 1798795102.320531, length: 2.0899481773376465}
+                  has_fetched_job: true
+                  clock: {start: 1798831576.661166, length: 0.4284214973449707}
                   changes:
+                  - *30
                   - *31
-                  - *32
-                  - {table: *33, row: ["14", "1"], count: 1}
+                  - {table: *32, row: ["14", "1"], count: 1}
                   calls: []
                   violation: null
                   keys: []
                   expired_keys: []
-                  ports: *34
+                  ports: *33
                   delay_queues: []
                   has_unread_keys: false
                 lock_watch:
-                  conditions: *86
-                  states: [[[Absent], [{Expiring: 19996}]], [[{Expiring: 19494}], [{Expiring: 19491}]], [[{Expiring: 19022}], [{Expiring: 19010}]], [[{Expiring: 18741}], [{Expiring: 18739}]], [[{Expiring: 18737}], [{Expiring: 18729}]], [[{Expiring: 18727}], [{Expiring: 18725}]], [[{Expiring: 18723}], [{Expiring: 18723}]], [[{Expiring: 18714}], [Absent]]]
+                  conditions: *87
+                  states: [[[Absent], [{Expiring: 19999}]], [[{Expiring: 19947}], [{Expiring: 19938}]], [[{Expiring: 19925}], [{Expiring: 19903}]], [[{Expiring: 19843}], [{Expiring: 19833}]], [[{Expiring: 19827}], [{Expiring: 19821}]], [[{Expiring: 19816}], [{Expiring: 19803}]], [[{Expiring: 19802}], [{Expiring: 19795}]], [[{Expiring: 19788}], [Absent]]]
             has_references: false
-          - trial: {plan: *87, conditions: &97 {keys: [[0, !bytes 'shop:item']], expiring: [0], is_real_time: false}, is_replay: false}
+          - trial: {plan: *88, conditions: &97 {keys: [[0, !bytes 'shop:item']], expiring: [0], is_real_time: false}, is_replay: false}
             run:
               Ok:
-                plan: *87
+                plan: *88
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item e105539d8a874864b1c\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes 'e105539d8a874864b1c45d3fbbeacb08', [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded e105539d8\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded e105539d8a874864b1c45d3fbbeacb08'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: Worker2, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "jobs unguarded e105539d8\u2026"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 6d29d7006e45495cbc7\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "6d29d7006e45495cbc727c6e6f97f2fe", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 6d29d7006\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 6d29d7006e45495cbc727c6e6f97f2fe'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: Worker1, statement: *3, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *54, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: Worker1, statement: *55, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: Worker1, statement: *56, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: Worker1, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 6d29d7006e45495cbc7\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "6d29d7006e45495cbc727c6e6f97f2fe"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - &119 {slot: Worker1, statement: *2, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: nil}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-                - &120 {slot: Worker2, statement: *3, preamble: [BEGIN], session: {Sql: 6}, stage: Delivered, reply: *89, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - &121 {slot: Worker2, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 6}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: Worker2, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item e105539d8a874864b1c\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'e105539d8a874864b1c45d3fbbeacb08'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - *90
-                - *81
-                events: [{Answered: 0}, {Paused: 1}, {LockExpired: A}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Answered: 10}]
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 6f7fe44a904846c8b3f\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "6f7fe44a904846c8b3fbc5a48ecb0867", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 6f7fe44a9\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 6f7fe44a904846c8b3fbc5a48ecb0867'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 7a79f8c3770e46c39e3\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "7a79f8c3770e46c39e37a6a27fe503ab", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 7a79f8c37\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 7a79f8c3770e46c39e37a6a27fe503ab'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: Worker2, statement: *2, preamble: [BEGIN], session: {Sql: 3}, stage: Delivered, reply: *38, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: Worker2, statement: *39, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *1, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: Worker2, statement: *40, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *1, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: Worker2, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: Worker2, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 7a79f8c3770e46c39e3\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "7a79f8c3770e46c39e37a6a27fe503ab"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - *94
+                - *76
+                - *77
+                - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 6f7fe44a904846c8b3f\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "6f7fe44a904846c8b3fbc5a48ecb0867"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - *78
+                events: [{Answered: 0}, {Paused: 1}, {LockExpired: A}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 1}, {Ended: A}, {Answered: 10}, {Answered: 11}, {Answered: 12}]
                 trace:
-                - *39
-                - *91
-                - [&106 {id: *17, position: 3, pauses_before: 1, is_uncontended: false}, 4]
-                - [{id: *67, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-                - [*92, 6]
-                - [*93, 7]
-                - [*94, 8]
-                - [*95, 9]
-                - [*96, 1]
-                - [&113 {id: *70, position: 2, pauses_before: 1, is_uncontended: false}, 11]
-                - [&116 {id: *71, position: 2, pauses_before: 1, is_uncontended: false}, 12]
-                - [&117 {id: *72, position: 2, pauses_before: 1, is_uncontended: false}, 13]
+                - *41
+                - *95
+                - [&100 {id: *16, position: 3, pauses_before: 1, is_uncontended: false}, 3]
+                - [{id: *43, position: 2, pauses_before: 1, is_uncontended: false}, 4]
+                - [{id: *44, position: 2, pauses_before: 1, is_uncontended: false}, 5]
+                - [{id: *45, position: 2, pauses_before: 1, is_uncontended: false}, 6]
+                - [&102 {id: *46, position: 2, pauses_before: 1, is_uncontended: false}, 7]
+                - [&103 {id: *47, position: 2, pauses_before: 1, is_uncontended: false}, 8]
+                - *96
+                - [&101 {id: *72, position: 1, pauses_before: 1, is_uncontended: false}, 10]
+                - [&104 {id: *73, position: 1, pauses_before: 1, is_uncontended: false}, 11]
+                - [&105 {id: *74, position: 1, pauses_before: 1, is_uncontended: false}, 12]
                 reached: 1
-                exchanges: *38
-                endings: *30
+                exchanges: *37
+                endings: *29
                 logs: {}
                 state:
-                  clock: {start: 1798795104.4277117, length: 2.3759288787841797}
+                  has_fetched_job: true
+                  clock: {start: 1798831577.1253445, length: 1.016284465789795}
                   changes:
+                  - *30
                   - *31
-                  - *32
-                  - {table: *33, row: ["15", "1"], count: 1}
+                  - {table: *32, row: ["15", "1"], count: 1}
                   calls: []
                   violation: null
                   keys: []
                   expired_keys: []
-                  ports: *34
+                  ports: *33
                   delay_queues: []
                   has_unread_keys: false
                 lock_watch:
                   conditions: *97
-                  states: [[[Absent], [{Expiring: 19999}]], [[Absent], [{Expiring: 20000}]], *98, [[{Expiring: 19959}], [{Expiring: 19958}]], [[{Expiring: 19953}], [{Expiring: 19947}]], [[{Expiring: 19946}], [{Expiring: 19941}]], [[{Expiring: 19933}], [{Expiring: 19931}]], [[{Expiring: 19921}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 19992}]], [[Absent], [{Expiring: 19998}]], [[{Expiring: 19991}], [{Expiring: 19977}]], [[{Expiring: 19921}], [{Expiring: 19917}]], [[{Expiring: 19901}], [{Expiring: 19894}]], [[{Expiring: 19885}], [{Expiring: 19883}]], [[{Expiring: 19874}], [{Expiring: 19865}]], [[{Expiring: 19855}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
-          - trial: {plan: &99 {order: [A, Worker, Worker, B], pauses: [*48], swaps_workers: false}, conditions: *97, is_replay: false}
+          - trial:
+              plan: &98 {order: [A, Worker, Worker, B], pauses: [*47, *16], swaps_workers: false}
+              conditions: *97
+              is_replay: false
+            run:
+              Ok:
+                plan: *98
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item b56bb0c058974b1cb28\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes 'b56bb0c058974b1cb28b9d9bdf2da5cb', [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded b56bb0c05\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded b56bb0c058974b1cb28b9d9bdf2da5cb'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *56
+                - *57
+                - *58
+                - *59
+                - {slot: Worker2, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item b56bb0c058974b1cb28\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'b56bb0c058974b1cb28b9d9bdf2da5cb'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 43093a295de842b6afb\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "43093a295de842b6afb917c4179eb676", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 43093a295\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 43093a295de842b6afb917c4179eb676'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *60
+                - *76
+                - *77
+                - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 43093a295de842b6afb\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "43093a295de842b6afb917c4179eb676"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - *78
+                events: [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Paused: 6}, {LockExpired: Worker2}, {Answered: 7}, {Paused: 8}, {Answered: 6}, {Answered: 8}, {Ended: B}, {Answered: 10}, {Answered: 11}, {Answered: 12}]
+                trace:
+                - *41
+                - *42
+                - *65
+                - *66
+                - *67
+                - *68
+                - [*89, 7]
+                - [{id: *47, position: 2, pauses_before: 2, is_uncontended: false}, 6]
+                - [{id: *16, position: 3, pauses_before: 2, is_uncontended: false}, 8]
+                - [{id: *72, position: 1, pauses_before: 2, is_uncontended: false}, 10]
+                - [{id: *73, position: 1, pauses_before: 2, is_uncontended: false}, 11]
+                - [{id: *74, position: 1, pauses_before: 2, is_uncontended: false}, 12]
+                reached: 2
+                exchanges: *37
+                endings: *29
+                logs: {}
+                state:
+                  has_fetched_job: true
+                  clock: {start: 1798831578.1763685, length: 1.0053796768188477}
+                  changes:
+                  - *30
+                  - *31
+                  - {table: *32, row: ["16", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *33
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *97
+                  states: [[[Absent], [{Expiring: 19992}]], [[{Expiring: 19984}], [{Expiring: 19976}]], [[{Expiring: 19933}], [{Expiring: 19918}]], [[{Expiring: 19912}], [{Expiring: 19905}]], [[{Expiring: 19902}], [{Expiring: 19894}]], [[{Expiring: 19891}], [{Expiring: 19888}]], [[Absent], [{Expiring: 19995}]], [[{Expiring: 19987}], [{Expiring: 19984}]], [[{Expiring: 19614}], [{Expiring: 19600}]], [[{Expiring: 19548}], [{Expiring: 19540}]], [[{Expiring: 19536}], [{Expiring: 19528}]], [[{Expiring: 19506}], [Absent]]]
+            has_references: false
+          - trial: {plan: &99 {order: [A, Worker, Worker, B], pauses: [*46], swaps_workers: false}, conditions: *97, is_replay: false}
             run:
               Ok:
                 plan: *99
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item aa7e65253ba3433fa5b\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes 'aa7e65253ba3433fa5b0ea55d72904ab', [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded aa7e65253\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded aa7e65253ba3433fa5b0ea55d72904ab'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *100
-                - *101
-                - *102
-                - *103
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 007c1699c8124c02b3a\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "007c1699c8124c02b3a042643ebf7c12", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 007c1699c\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 007c1699c8124c02b3a042643ebf7c12'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: Worker1, statement: *3, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *54, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: Worker1, statement: *55, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: Worker2, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item aa7e65253ba3433fa5b\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'aa7e65253ba3433fa5b0ea55d72904ab'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - &109 {slot: Worker2, statement: *2, preamble: [], session: {Sql: 5}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: Worker1, statement: *56, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 9ace76b2891e4228a0f\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "9ace76b2891e4228a0f87657d7bcaa84", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 9ace76b28\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 9ace76b2891e4228a0f87657d7bcaa84'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *56
+                - *57
+                - *58
+                - *59
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 86ee10f43e8242c5bd2\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "86ee10f43e8242c5bd2c2c68e9d6093e", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 86ee10f43\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 86ee10f43e8242c5bd2c2c68e9d6093e'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: Worker1, statement: *2, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *38, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: Worker1, statement: *39, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: Worker2, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 9ace76b2891e4228a0f\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "9ace76b2891e4228a0f87657d7bcaa84"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: Worker2, statement: *3, preamble: [], session: {Sql: 5}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: Worker1, statement: *40, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - {slot: Worker1, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 007c1699c8124c02b3a\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "007c1699c8124c02b3a042643ebf7c12"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: Worker1, statement: *2, preamble: [], session: {Sql: 6}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 86ee10f43e8242c5bd2\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "86ee10f43e8242c5bd2c2c68e9d6093e"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - *78
                 events: [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {LockExpired: Worker2}, {Answered: 6}, {Answered: 7}, {Ended: B}, {Answered: 8}, {Waited: 9}, {Answered: 5}, {Answered: 9}, {Answered: 10}, {Answered: 12}, {Answered: 13}, {Answered: 14}]
                 trace:
-                - *39
-                - *40
-                - *74
-                - *104
-                - *105
-                - &110 [*88, 6]
-                - &112 [*106, 7]
-                - [{id: *70, position: 1, pauses_before: 1, is_uncontended: false}, 8]
-                - [{id: &114 {actor: Worker, label: 3930722962, occurrence: 1}, position: 1, pauses_before: 1, is_uncontended: false}, 9]
-                - &111 [*107, 5]
-                - [*108, 10]
-                - [{id: &115 {actor: Worker, label: 2716631783, occurrence: 1}, position: 1, pauses_before: 1, is_uncontended: false}, 12]
-                - [{id: *71, position: 1, pauses_before: 1, is_uncontended: false}, 13]
-                - [{id: *72, position: 1, pauses_before: 1, is_uncontended: false}, 14]
+                - *41
+                - *42
+                - *65
+                - *66
+                - *67
+                - &106 [*89, 6]
+                - &108 [*100, 7]
+                - [*101, 8]
+                - [{id: &109 {actor: Worker, label: 3930722962, occurrence: 1}, position: 1, pauses_before: 1, is_uncontended: false}, 9]
+                - &107 [*102, 5]
+                - [*103, 10]
+                - [{id: &112 {actor: Worker, label: 2716631783, occurrence: 1}, position: 1, pauses_before: 1, is_uncontended: false}, 12]
+                - [*104, 13]
+                - [*105, 14]
                 reached: 1
-                exchanges: *38
-                endings: *30
+                exchanges: *37
+                endings: *29
                 logs: {}
                 state:
-                  clock: {start: 1798795106.8262885, length: 1.8955647945404053}
+                  has_fetched_job: true
+                  clock: {start: 1798831579.271799, length: 1.0536599159240723}
                   changes:
+                  - *30
                   - *31
-                  - *32
-                  - {table: *33, row: ["16", "1"], count: 1}
-                  - {table: *33, row: ["17", "1"], count: 1}
+                  - {table: *32, row: ["17", "1"], count: 1}
+                  - {table: *32, row: ["18", "1"], count: 1}
                   calls: []
                   violation: null
                   keys: []
                   expired_keys: []
-                  ports: *34
+                  ports: *33
                   delay_queues: []
                   has_unread_keys: false
                 lock_watch:
                   conditions: *97
                   states:
-                  - [[Absent], [{Expiring: 20000}]]
-                  - [[{Expiring: 19998}], [{Expiring: 19997}]]
-                  - [[{Expiring: 19747}], [{Expiring: 19745}]]
-                  - [[{Expiring: 19744}], [{Expiring: 19737}]]
-                  - [[{Expiring: 19733}], [{Expiring: 19724}]]
-                  - [[Absent], [{Expiring: 20000}]]
-                  - [[{Expiring: 19997}], [{Expiring: 19986}]]
-                  - [[{Expiring: 19970}], [{Expiring: 19960}]]
-                  - [[{Expiring: 19958}], [{Expiring: 19953}]]
-                  - [[{Expiring: 19932}], [{Expiring: 19922}]]
-                  - [[{Expiring: 19916}], [{Expiring: 19912}]]
-                  - [[{Expiring: 19429}], [{Expiring: 19422}]]
-                  - [[{Expiring: 19421}], [{Expiring: 19421}]]
-                  - [[{Expiring: 19417}], [Absent]]
+                  - [[Absent], [{Expiring: 19996}]]
+                  - [[{Expiring: 19994}], [{Expiring: 19991}]]
+                  - [[{Expiring: 19909}], [{Expiring: 19907}]]
+                  - [[{Expiring: 19903}], [{Expiring: 19893}]]
+                  - [[{Expiring: 19891}], [{Expiring: 19889}]]
+                  - [[Absent], [{Expiring: 19997}]]
+                  - [[{Expiring: 19981}], [{Expiring: 19970}]]
+                  - [[{Expiring: 19885}], [{Expiring: 19878}]]
+                  - [[{Expiring: 19874}], [{Expiring: 19866}]]
+                  - [[{Expiring: 19836}], [{Expiring: 19825}]]
+                  - [[{Expiring: 19807}], [{Expiring: 19803}]]
+                  - [[{Expiring: 19443}], [{Expiring: 19426}]]
+                  - [[{Expiring: 19420}], [{Expiring: 19411}]]
+                  - [[{Expiring: 19398}], [Absent]]
             has_references: true
-          - trial: {plan: *99, conditions: *86, is_replay: false}
+          - trial: {plan: *99, conditions: *87, is_replay: false}
             run:
               Ok:
                 plan: *99
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 745b722ab07645878ba\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "745b722ab07645878ba5e2b0bbd3e79f", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 745b722ab\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 745b722ab07645878ba5e2b0bbd3e79f'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *100
-                - *101
-                - *102
-                - *103
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 528b07458a084303808\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "528b07458a084303808709251dd50cd3", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - *73
-                - {slot: Worker2, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 745b722ab07645878ba\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "745b722ab07645878ba5e2b0bbd3e79f"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - *109
-                events: [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {Answered: 6}, {Ended: B}, {Answered: 5}, {Answered: 8}]
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item fa57060468054b51bd0\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes 'fa57060468054b51bd0fa2d87f89cfa4', [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded fa5706046\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded fa57060468054b51bd0fa2d87f89cfa4'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *56
+                - *57
+                - *58
+                - *59
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 92eb1cb1f1c046b48bc\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "92eb1cb1f1c046b48bc3dc35615137ab", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: Worker2, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item fa57060468054b51bd0\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'fa57060468054b51bd0fa2d87f89cfa4'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - *94
+                events: [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {Answered: 6}, {Ended: B}, {Answered: 5}, {Answered: 7}]
                 trace:
-                - *39
-                - *40
-                - *74
-                - *104
-                - *105
-                - *110
-                - *111
-                - [*108, 8]
+                - *41
+                - *42
+                - *65
+                - *66
+                - *67
+                - *106
+                - *107
+                - [*103, 7]
                 reached: 1
                 exchanges: *79
                 endings: *80
                 logs: {}
                 state:
-                  clock: {start: 1798795114.530199, length: 1.6077842712402344}
+                  has_fetched_job: true
+                  clock: {start: 1798831583.1643116, length: 0.4608500003814697}
                   changes:
+                  - *30
                   - *31
-                  - *32
-                  - {table: *33, row: ["22", "1"], count: 1}
+                  - {table: *32, row: ["23", "1"], count: 1}
                   calls: []
                   violation: null
                   keys: []
                   expired_keys: []
-                  ports: *34
+                  ports: *33
                   delay_queues: []
                   has_unread_keys: false
                 lock_watch:
-                  conditions: *86
-                  states: [[[Absent], [{Expiring: 20000}]], [[{Expiring: 19991}], [{Expiring: 19980}]], [[{Expiring: 19736}], [{Expiring: 19729}]], [[{Expiring: 19727}], [{Expiring: 19720}]], [[{Expiring: 19714}], [{Expiring: 19712}]], [[{Expiring: 19436}], [{Expiring: 19427}]], [[{Expiring: 19180}], [{Expiring: 19179}]], [[{Expiring: 19173}], [Absent]]]
+                  conditions: *87
+                  states: [[[Absent], [{Expiring: 19996}]], [[{Expiring: 19987}], [{Expiring: 19978}]], [[{Expiring: 19904}], [{Expiring: 19902}]], [[{Expiring: 19896}], [{Expiring: 19876}]], [[{Expiring: 19864}], [{Expiring: 19856}]], [[{Expiring: 19804}], [{Expiring: 19803}]], [[{Expiring: 19784}], [{Expiring: 19783}]], [[{Expiring: 19776}], [Absent]]]
             has_references: false
           - trial: {plan: *99, conditions: *97, is_replay: true}
             run:
@@ -759,140 +811,81 @@ Checked:
                 plan: *99
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item bc2ab631e1d944fbbb5\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes 'bc2ab631e1d944fbbb53cecc77bddd73', [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded bc2ab631e\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded bc2ab631e1d944fbbb53cecc77bddd73'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item cdbf8be5c6b7411fb88\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes 'cdbf8be5c6b7411fb88bacead4acaed6', [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded cdbf8be5c\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded cdbf8be5c6b7411fb88bacead4acaed6'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *7
                 - *8
                 - *9
                 - *10
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 20a8e24c548540f09f5\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "20a8e24c548540f09f55dac5271162e2", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 20a8e24c5\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 20a8e24c548540f09f55dac5271162e2'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: Worker2, statement: *3, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *54, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: Worker2, statement: *55, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item bc2ab631e1d944fbbb5\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'bc2ab631e1d944fbbb53cecc77bddd73'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - *81
-                - {slot: Worker2, statement: *56, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item f587c29f05e3423d8fb\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes 'f587c29f05e3423d8fb1fb16679911a5', [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded f587c29f0\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded f587c29f05e3423d8fb1fb16679911a5'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: Worker2, statement: *2, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *38, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: Worker2, statement: *39, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: Worker1, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item cdbf8be5c6b7411fb88\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'cdbf8be5c6b7411fb88bacead4acaed6'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: Worker1, statement: *3, preamble: [], session: {Sql: 5}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: Worker2, statement: *40, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - {slot: Worker2, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: Worker2, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 20a8e24c548540f09f5\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "20a8e24c548540f09f55dac5271162e2"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: Worker2, statement: *2, preamble: [], session: {Sql: 6}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: Worker2, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item f587c29f05e3423d8fb\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'f587c29f05e3423d8fb1fb16679911a5'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - *14
                 events: [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {LockExpired: Worker1}, {Answered: 6}, {Answered: 7}, {Ended: B}, {Answered: 8}, {Waited: 9}, {Answered: 5}, {Answered: 9}, {Answered: 10}, {Answered: 12}, {Answered: 13}, {Answered: 14}]
                 trace:
-                - *39
-                - *40
+                - *41
+                - *42
+                - *17
                 - *18
                 - *19
-                - *20
-                - *110
-                - *112
-                - [*113, 8]
-                - [{id: *114, position: 2, pauses_before: 1, is_uncontended: false}, 9]
-                - [*94, 5]
-                - [*95, 10]
-                - [{id: *115, position: 2, pauses_before: 1, is_uncontended: false}, 12]
-                - [*116, 13]
-                - [*117, 14]
+                - *106
+                - *108
+                - [{id: *72, position: 2, pauses_before: 1, is_uncontended: false}, 8]
+                - [{id: *109, position: 2, pauses_before: 1, is_uncontended: false}, 9]
+                - [*110, 5]
+                - [*111, 10]
+                - [{id: *112, position: 2, pauses_before: 1, is_uncontended: false}, 12]
+                - [{id: *73, position: 2, pauses_before: 1, is_uncontended: false}, 13]
+                - [{id: *74, position: 2, pauses_before: 1, is_uncontended: false}, 14]
                 reached: 1
-                exchanges: *38
-                endings: *30
+                exchanges: *37
+                endings: *29
                 logs: {}
                 state:
-                  clock: {start: 1798795116.1571085, length: 1.7206590175628662}
+                  has_fetched_job: true
+                  clock: {start: 1798831583.6543999, length: 0.9489302635192871}
                   changes:
+                  - *30
                   - *31
-                  - *32
-                  - {table: *33, row: ["23", "1"], count: 1}
-                  - {table: *33, row: ["24", "1"], count: 1}
+                  - {table: *32, row: ["24", "1"], count: 1}
+                  - {table: *32, row: ["25", "1"], count: 1}
                   calls: []
                   violation: null
                   keys: []
                   expired_keys: []
-                  ports: *34
+                  ports: *33
                   delay_queues: []
                   has_unread_keys: false
                 lock_watch:
                   conditions: *97
                   states:
                   - [[Absent], [{Expiring: 19999}]]
-                  - [[{Expiring: 19998}], [{Expiring: 19993}]]
-                  - [[{Expiring: 19963}], [{Expiring: 19960}]]
-                  - [[{Expiring: 19949}], [{Expiring: 19943}]]
-                  - [[{Expiring: 19942}], [{Expiring: 19941}]]
-                  - [[Absent], [{Expiring: 20000}]]
-                  - [[{Expiring: 19989}], [{Expiring: 19986}]]
-                  - [[{Expiring: 19957}], [{Expiring: 19955}]]
-                  - [[{Expiring: 19949}], [{Expiring: 19937}]]
-                  - [[{Expiring: 19925}], [{Expiring: 19920}]]
-                  - [[{Expiring: 19913}], [{Expiring: 19912}]]
-                  - [[{Expiring: 19421}], [{Expiring: 19412}]]
-                  - [[{Expiring: 19411}], [{Expiring: 19409}]]
-                  - [[{Expiring: 19407}], [Absent]]
+                  - [[{Expiring: 19997}], [{Expiring: 19995}]]
+                  - [[{Expiring: 19930}], [{Expiring: 19918}]]
+                  - [[{Expiring: 19910}], [{Expiring: 19904}]]
+                  - [[{Expiring: 19892}], [{Expiring: 19886}]]
+                  - [[Absent], [{Expiring: 19998}]]
+                  - [[{Expiring: 19992}], [{Expiring: 19989}]]
+                  - [[{Expiring: 19894}], [{Expiring: 19892}]]
+                  - [[{Expiring: 19878}], [{Expiring: 19870}]]
+                  - [[{Expiring: 19851}], [{Expiring: 19842}]]
+                  - [[{Expiring: 19825}], [{Expiring: 19821}]]
+                  - [[{Expiring: 19462}], [{Expiring: 19455}]]
+                  - [[{Expiring: 19448}], [{Expiring: 19447}]]
+                  - [[{Expiring: 19432}], [Absent]]
             has_references: true
-          - trial:
-              plan: &118 {order: [A, Worker, Worker, B], pauses: [*49, *17], swaps_workers: false}
-              conditions: *97
-              is_replay: false
-            run:
-              Ok:
-                plan: *118
-                fault: null
-                steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item e1067f0afa7c420b96d\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes 'e1067f0afa7c420b96d6f6ddba190c42', [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded e1067f0af\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded e1067f0afa7c420b96d6f6ddba190c42'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *100
-                - *101
-                - *102
-                - *103
-                - {slot: Worker2, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item e1067f0afa7c420b96d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'e1067f0afa7c420b96d6f6ddba190c42'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 2e67945ee5194168b7c\u2026 NX EX 20", arguments: [!bytes 'shop:item', !bytes "2e67945ee5194168b7c040190c6e8c9e", [78, 88], [69, 88], [50, 48]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: RPUSH, text: "RPUSH jobs unguarded 2e67945ee\u2026", arguments: [!bytes 'jobs', !bytes 'unguarded 2e67945ee5194168b7c040190c6e8c9e'], keys: [[RPUSH, !bytes 'jobs']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: Worker2, statement: *2, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "jobs unguarded 2e67945ee\u2026"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-                - *119
-                - *120
-                - *121
-                - {slot: Worker2, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 2e67945ee5194168b7c\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "2e67945ee5194168b7c040190c6e8c9e"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - *122
-                - *81
-                events: [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Paused: 6}, {LockExpired: Worker2}, {Answered: 7}, {Paused: 8}, {Answered: 6}, {Answered: 8}, {Answered: 9}, {Ended: B}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Answered: 10}]
-                trace:
-                - *39
-                - *40
-                - *74
-                - *104
-                - *105
-                - *123
-                - [*88, 7]
-                - [{id: *49, position: 2, pauses_before: 2, is_uncontended: false}, 6]
-                - [{id: *17, position: 3, pauses_before: 2, is_uncontended: false}, 8]
-                - [{id: *70, position: 2, pauses_before: 2, is_uncontended: false}, 11]
-                - [{id: *71, position: 2, pauses_before: 2, is_uncontended: false}, 12]
-                - [{id: *72, position: 2, pauses_before: 2, is_uncontended: false}, 13]
-                reached: 2
-                exchanges: *38
-                endings: *30
-                logs: {}
-                state:
-                  clock: {start: 1798795117.9344182, length: 2.535583972930908}
-                  changes:
-                  - *31
-                  - *32
-                  - {table: *33, row: ["25", "1"], count: 1}
-                  calls: []
-                  violation: null
-                  keys: []
-                  expired_keys: []
-                  ports: *34
-                  delay_queues: []
-                  has_unread_keys: false
-                lock_watch:
-                  conditions: *97
-                  states: [[[Absent], [{Expiring: 20000}]], [[{Expiring: 19996}], [{Expiring: 19991}]], [[{Expiring: 19741}], [{Expiring: 19740}]], [[{Expiring: 19738}], [{Expiring: 19733}]], [[{Expiring: 19731}], [{Expiring: 19720}]], [[{Expiring: 19719}], [{Expiring: 19719}]], [[Absent], [{Expiring: 19993}]], [[{Expiring: 19772}], [{Expiring: 19771}]], [[{Expiring: 19074}], [{Expiring: 19073}]], [[{Expiring: 18788}], [{Expiring: 18776}]], [[{Expiring: 18775}], [{Expiring: 18775}]], [[{Expiring: 18773}], [Absent]]]
-            has_references: false
         sources:
-          "0": {was_tried: true, traces: [[*23, [{file: shop.py, line: 76, function: acquire, is_package: false}, {file: shop.py, line: 421, function: job_only, is_package: false}]]], naming_table: []}
-          "3":
+          "0": {was_tried: true, traces: [[*22, [{file: shop.py, line: 76, function: acquire, is_package: false}, {file: shop.py, line: 421, function: job_only, is_package: false}]]], naming_table: []}
+          "4":
             was_tried: true
-            traces: [[*46, [&124 {file: shop.py, line: 57, function: unguarded, is_package: false}, {file: shop.py, line: 448, function: null, is_package: false}]]]
-            naming_table: [[3930722962, *124]]
+            traces: [[*43, [&114 {file: shop.py, line: 43, function: stock, is_package: false}, &115 {file: shop.py, line: 53, function: unguarded, is_package: false}, &113 {file: shop.py, line: 495, function: null, is_package: false}]], [*44, [&116 {file: shop.py, line: 57, function: unguarded, is_package: false}, *113]]]
+            naming_table: [[3463327077, *114], [3463327077, *115], [3930722962, *116]]
         failure: null
   unchecked: []
   independent: []

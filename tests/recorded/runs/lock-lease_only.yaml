@@ -24,23 +24,23 @@ Checked:
       - plan: &23 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item dc598103270243b5994\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'dc598103270243b599498af81787a81e', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 291a61239f1a409d8a9\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "291a61239f1a409d8a9e780797cdcb02", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &24 {slot: A, statement: &2 {Sql: [[SELECT stock FROM items WHERE id = $1, ["1"]]]}, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &5 {Rows: {columns: [stock], first: ["1"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &25 {slot: A, statement: &6 {Sql: [[UPDATE items SET stock = $1 WHERE id = $2, ["0", "1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &26 {slot: A, statement: &7 {Sql: [[INSERT INTO orders (item) VALUES ($1), ["1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &27 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item dc598103270243b5994\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'dc598103270243b599498af81787a81e'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 289e8640f3f34b96b23\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "289e8640f3f34b96b23d0ffdda240695", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 291a61239f1a409d8a9\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "291a61239f1a409d8a9e780797cdcb02"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item cef537da6e3f49d5bdc\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'cef537da6e3f49d5bdcc53ee87d14173', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &28 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: &8 {Rows: {columns: [stock], first: ["0"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &29 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 289e8640f3f34b96b23\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "289e8640f3f34b96b23d0ffdda240695"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item cef537da6e3f49d5bdc\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'cef537da6e3f49d5bdcc53ee87d14173'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: &30 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
         trace: &31
         - &35 [{id: &13 {actor: A, label: 2982580327, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
         - &36 [{id: &14 {actor: A, label: 3463327077, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &63 [{id: &34 {actor: A, label: 3930722962, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - &64 [{id: &37 {actor: A, label: 2716631783, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - &74 [{id: &15 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
+        - &60 [{id: &34 {actor: A, label: 3930722962, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - &61 [{id: &37 {actor: A, label: 2716631783, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - &62 [{id: &15 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
         - [{id: &16 {actor: A, label: 3734284756, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 5]
         - [{id: &9 {actor: B, label: 2982580327, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
         - [{id: &10 {actor: B, label: 3463327077, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 7]
@@ -51,7 +51,7 @@ Checked:
         endings: &33 {A: &18 {has_succeeded: true, exit: {Code: 0}, stdout: sold, stderr: ""}, B: &17 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 410\n"}}
         logs: {}
         state:
-          clock: {start: 1798794952.5742981, length: 0.23085618019104004}
+          clock: {start: 1798831201.3094828, length: 0.5228114128112793}
           changes:
           - &19
             table: &3 {name: items, columns: [&4 {name: id, is_key: true, data_type: "", is_generated: false}, {name: stock, is_key: false, data_type: "", is_generated: false}, {name: fence, is_key: false, data_type: "", is_generated: false}], quoted: public.items, is_view: false}
@@ -66,22 +66,22 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &22 [19071, 24625, 25548, 27343, 34231, 34731, 35229, 35331, 35353, 35899, 35945, 36811, 37831, 40149, 40521, 42643, 42933, 43259, 43503, 43527, 43557, 46517]
+          ports: &22 [18616, 22768, 26339, 27985, 32945, 33765, 33789, 33823, 36561, 37941, 37987, 40751, 40835, 40987, 42469, 42723, 43021, 44615, 45115, 45229, 45511, 45753]
           delay_queues: []
           has_unread_keys: false
       - plan: {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 69af010d1fe1494f909\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "69af010d1fe1494f90996a0f1b2463ed", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item eb2063c2b7914cb786f\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'eb2063c2b7914cb786fe52984606f0fa', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *6, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *7, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 69af010d1fe1494f909\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "69af010d1fe1494f90996a0f1b2463ed"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item d8a30476a6d04e34858\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd8a30476a6d04e3485822ab0f54b8d67', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item eb2063c2b7914cb786f\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'eb2063c2b7914cb786fe52984606f0fa'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 01843a2070a8454f9bd\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "01843a2070a8454f9bd3a1ca94e247ec", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *2, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *8, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item d8a30476a6d04e34858\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'd8a30476a6d04e3485822ab0f54b8d67'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 01843a2070a8454f9bd\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "01843a2070a8454f9bd3a1ca94e247ec"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: A}]
         trace:
         - [{id: *9, position: 0, pauses_before: 0, is_uncontended: false}, 0]
@@ -99,7 +99,7 @@ Checked:
         endings: &57 {A: *17, B: *18}
         logs: {}
         state:
-          clock: {start: 1798794952.8262806, length: 0.231675386428833}
+          clock: {start: 1798831201.865748, length: 0.39661264419555664}
           changes:
           - *19
           - *20
@@ -114,16 +114,16 @@ Checked:
       - plan: *23
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item d385883fceda4932973\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd385883fceda493297310320c15b910d', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 773c3aa79f98408b81c\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "773c3aa79f98408b81c228acba5be14a", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *24
         - *25
         - *26
         - *27
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item d385883fceda4932973\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'd385883fceda493297310320c15b910d'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 38cc90f4506a462da29\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "38cc90f4506a462da2905ebea160a5eb", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 773c3aa79f98408b81c\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "773c3aa79f98408b81c228acba5be14a"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item f925cffbdea54031897\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'f925cffbdea54031897b7ec5b0717c70', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *28
         - *29
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 38cc90f4506a462da29\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "38cc90f4506a462da2905ebea160a5eb"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item f925cffbdea54031897\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'f925cffbdea54031897b7ec5b0717c70'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: *30
         trace: *31
         reached: 0
@@ -131,7 +131,7 @@ Checked:
         endings: *33
         logs: {}
         state:
-          clock: {start: 1798794953.0884342, length: 0.546954870223999}
+          clock: {start: 1798831202.323735, length: 0.758331298828125}
           changes:
           - *19
           - *20
@@ -147,18 +147,18 @@ Checked:
       entries:
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*34], swaps_workers: false}
+            plan: &75 {order: [A, B], pauses: [*34], swaps_workers: false}
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 50ed01d376c2477cb5d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "50ed01d376c2477cb5dcf6063c49c03a", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item dbd92f2f85304ea4b1f\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'dbd92f2f85304ea4b1f3be88ffd7a6ea', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *24
             - *25
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item c98c67c663ad484abd9\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c98c67c663ad484abd93353c99dc93fa', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 6bfeba8ba611464ba5d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6bfeba8ba611464ba5df84e9f562525a", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
             - *26
             - *27
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 50ed01d376c2477cb5d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "50ed01d376c2477cb5dcf6063c49c03a"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}]
-            trace:
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item dbd92f2f85304ea4b1f\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'dbd92f2f85304ea4b1f3be88ffd7a6ea'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            events: &76 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}]
+            trace: &77
             - *35
             - *36
             - [&42 {id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 3]
@@ -171,7 +171,7 @@ Checked:
             endings: &48 {A: *18, B: {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
             logs: {}
             state:
-              clock: {start: 1798794953.7391117, length: 0.7333471775054932}
+              clock: {start: 1798831203.170055, length: 0.5202054977416992}
               changes:
               - *19
               - *20
@@ -199,16 +199,16 @@ Checked:
             plan: *23
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 3e57e7438c074e81a59\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "3e57e7438c074e81a590fc76d7fdc8dc", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 5406429954ee48849ff\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "5406429954ee48849ff9d8de6395093f", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *24
             - *25
             - *26
             - *27
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 3e57e7438c074e81a59\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "3e57e7438c074e81a590fc76d7fdc8dc"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 873b388af2db4d6387e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "873b388af2db4d6387e1dd7a5f2b99f3", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 5406429954ee48849ff\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "5406429954ee48849ff9d8de6395093f"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 90d7991ee2ea4cfa964\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "90d7991ee2ea4cfa9649b86a9433d9f0", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *28
             - *29
-            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 873b388af2db4d6387e\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "873b388af2db4d6387e1dd7a5f2b99f3"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 90d7991ee2ea4cfa964\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "90d7991ee2ea4cfa9649b86a9433d9f0"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             events: *30
             trace: *31
             reached: 0
@@ -216,11 +216,11 @@ Checked:
             endings: *33
             logs: {}
             state:
-              clock: {start: 1798794961.0242836, length: 0.6558034420013428}
+              clock: {start: 1798831208.0957675, length: 0.3442537784576416}
               changes:
               - *19
               - *20
-              - {table: *21, row: ["15", "1"], count: 1}
+              - {table: *21, row: ["16", "1"], count: 1}
               calls: []
               violation: null
               keys: []
@@ -233,6 +233,7 @@ Checked:
           holder: A
           keys: [[0, !bytes 'shop:item']]
           are_known: false
+          denied: [0]
           runs:
           - trial: {plan: *23, conditions: &40 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false}, is_replay: false}
             run:
@@ -240,16 +241,16 @@ Checked:
                 plan: *23
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item fbfa46209edd48248f4\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'fbfa46209edd48248f449cd91bd18892', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item ad72738c4e5649d8b19\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ad72738c4e5649d8b1958f5bf1a09bb7', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *24
                 - *25
                 - *26
                 - *27
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item fbfa46209edd48248f4\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'fbfa46209edd48248f449cd91bd18892'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 9a87c8d438fd4b209b2\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "9a87c8d438fd4b209b2e75b6791aa6f5", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item ad72738c4e5649d8b19\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'ad72738c4e5649d8b1958f5bf1a09bb7'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 1f0b7023215c46778f6\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1f0b7023215c46778f6a853e81d69df8", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *28
                 - *29
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 9a87c8d438fd4b209b2\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "9a87c8d438fd4b209b2e75b6791aa6f5"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 1f0b7023215c46778f6\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "1f0b7023215c46778f6a853e81d69df8"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: *30
                 trace: *31
                 reached: 0
@@ -257,7 +258,7 @@ Checked:
                 endings: *33
                 logs: {}
                 state:
-                  clock: {start: 1798794957.5551229, length: 0.8451471328735352}
+                  clock: {start: 1798831205.7030885, length: 0.3711729049682617}
                   changes:
                   - *19
                   - *20
@@ -271,7 +272,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *40
-                  states: [[[Absent], [{Expiring: 2988}]], [[{Expiring: 9942}], [{Expiring: 9933}]], [[{Expiring: 9929}], [{Expiring: 9914}]], [[{Expiring: 9905}], [{Expiring: 9895}]], [[{Expiring: 9877}], [{Expiring: 9867}]], [[{Expiring: 9840}], [Absent]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9898}], [{Expiring: 9887}]], [[{Expiring: 9874}], [{Expiring: 9863}]], [[{Expiring: 9838}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2993}]], [[{Expiring: 9957}], [{Expiring: 9953}]], [[{Expiring: 9946}], [{Expiring: 9933}]], [[{Expiring: 9930}], [{Expiring: 9928}]], [[{Expiring: 9926}], [{Expiring: 9923}]], [[{Expiring: 9913}], [Absent]], [[Absent], [{Expiring: 2985}]], [[{Expiring: 9941}], [{Expiring: 9930}]], [[{Expiring: 9927}], [{Expiring: 9925}]], [[{Expiring: 9904}], [Absent]]]
             has_references: false
           - trial: {plan: &41 {order: [A, B], pauses: [*14], swaps_workers: false}, conditions: *40, is_replay: false}
             run:
@@ -279,13 +280,13 @@ Checked:
                 plan: *41
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item ce4f03c5fb504d0693a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ce4f03c5fb504d0693a49e23d44e6ceb', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item fd3324ad2f184fc3a32\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'fd3324ad2f184fc3a3268990f9a9e803', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *24
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 09836c7d8cca4dbaa15\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "09836c7d8cca4dbaa15976a0a410cd66", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 25c32c806502460ea89\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "25c32c806502460ea8905229756c88df", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *25
                 - *26
                 - *27
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item ce4f03c5fb504d0693a\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'ce4f03c5fb504d0693a49e23d44e6ceb'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item fd3324ad2f184fc3a32\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'fd3324ad2f184fc3a3268990f9a9e803'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Ended: B}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}]
                 trace:
                 - *35
@@ -300,7 +301,7 @@ Checked:
                 endings: *48
                 logs: {}
                 state:
-                  clock: {start: 1798794958.4719162, length: 0.45903873443603516}
+                  clock: {start: 1798831206.1008377, length: 0.3753514289855957}
                   changes:
                   - *19
                   - *20
@@ -314,7 +315,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *40
-                  states: [[[Absent], [{Expiring: 2997}]], [[{Expiring: 9859}], [{Expiring: 9855}]], [[{Expiring: 9816}], [{Expiring: 9797}]], [[{Expiring: 9782}], [{Expiring: 9767}]], [[{Expiring: 9758}], [{Expiring: 9754}]], [[{Expiring: 9749}], [{Expiring: 9743}]], [[{Expiring: 9736}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2991}]], [[{Expiring: 9811}], [{Expiring: 9807}]], [[{Expiring: 9758}], [{Expiring: 9753}]], [[{Expiring: 9752}], [{Expiring: 9740}]], [[{Expiring: 9739}], [{Expiring: 9738}]], [[{Expiring: 9731}], [{Expiring: 9727}]], [[{Expiring: 9713}], [Absent]]]
             has_references: false
           - trial: {plan: *41, conditions: &58 {keys: [[0, !bytes 'shop:item']], expiring: [0], is_real_time: false}, is_replay: false}
             run:
@@ -322,22 +323,22 @@ Checked:
                 plan: *41
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 37f031f8398c4e96920\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "37f031f8398c4e969204f8e3799e3753", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 4ee8334ff7fb407ba6d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "4ee8334ff7fb407ba6d59b71cd14b5e4", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - {slot: A, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *8, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 31b87031d04f4e27b90\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "31b87031d04f4e27b90ee517652523dd", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - &60 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - &61 {slot: B, statement: *6, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - &62 {slot: B, statement: *7, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item df5e7483e0c44b0c976\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'df5e7483e0c44b0c976c719f19e8b51f', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - &64 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - &65 {slot: B, statement: *6, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - &66 {slot: B, statement: *7, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *29
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 31b87031d04f4e27b90\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "31b87031d04f4e27b90ee517652523dd"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item df5e7483e0c44b0c976\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'df5e7483e0c44b0c976c719f19e8b51f'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *27
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 37f031f8398c4e96920\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "37f031f8398c4e969204f8e3799e3753"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 4ee8334ff7fb407ba6d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "4ee8334ff7fb407ba6d59b71cd14b5e4"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Paused: 1}, {LockExpired: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}, {Answered: 1}, {Answered: 8}, {Answered: 9}, {Ended: A}]
                 trace:
                 - *35
                 - *49
-                - [&65 {id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-                - [&66 {id: *50, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+                - [&67 {id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+                - [&68 {id: *50, position: 1, pauses_before: 1, is_uncontended: false}, 4]
                 - [{id: *51, position: 1, pauses_before: 1, is_uncontended: false}, 5]
                 - [{id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 6]
                 - [{id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 7]
@@ -349,7 +350,7 @@ Checked:
                 endings: *57
                 logs: {}
                 state:
-                  clock: {start: 1798794959.0162508, length: 0.8807969093322754}
+                  clock: {start: 1798831206.5019763, length: 0.564692497253418}
                   changes:
                   - *19
                   - *20
@@ -363,170 +364,31 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *58
-                  states: [[[Absent], [{Expiring: 2984}]], [[Absent], [{Expiring: 2990}]], [[{Expiring: 9912}], [{Expiring: 9876}]], [[{Expiring: 9865}], [{Expiring: 9854}]], [[{Expiring: 9845}], [{Expiring: 9840}]], [[{Expiring: 9832}], [{Expiring: 9815}]], [[{Expiring: 9800}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2999}]], [[Absent], [{Expiring: 2987}]], [[{Expiring: 9884}], [{Expiring: 9882}]], [[{Expiring: 9873}], [{Expiring: 9864}]], [[{Expiring: 9857}], [{Expiring: 9853}]], [[{Expiring: 9850}], [{Expiring: 9848}]], [[{Expiring: 9841}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
-          - trial: {plan: &59 {order: [A, B], pauses: [*15], swaps_workers: false}, conditions: *58, is_replay: false}
+          - trial: {plan: &59 {order: [A, B], pauses: [*16, *10], swaps_workers: false}, conditions: *58, is_replay: false}
             run:
               Ok:
                 plan: *59
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item a258eac7926d4c01a2f\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a258eac7926d4c01a2f7834c093b69c5', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 8f538186b1414089b8b\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8f538186b1414089b8b507d8891b7d11", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *24
                 - *25
                 - *26
                 - *27
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 447424d26af247fd8be\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "447424d26af247fd8bee003f04ed2ba7", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *60
-                - *61
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item a258eac7926d4c01a2f\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'a258eac7926d4c01a2f7834c093b69c5'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - *62
-                - *29
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 447424d26af247fd8be\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "447424d26af247fd8bee003f04ed2ba7"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: &69 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {LockExpired: A}, {Answered: 5}, {Answered: 6}, {Waited: 7}, {Answered: 4}, {Answered: 7}, {Answered: 8}, {Ended: A}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Ended: B}]
-                trace: &70
-                - *35
-                - *36
-                - *63
-                - *64
-                - &67 [*42, 5]
-                - [*65, 6]
-                - [*66, 7]
-                - &68 [*53, 4]
-                - [{id: *16, position: 0, pauses_before: 1, is_uncontended: false}, 8]
-                - [{id: *51, position: 1, pauses_before: 1, is_uncontended: true}, 9]
-                - [{id: *11, position: 1, pauses_before: 1, is_uncontended: true}, 10]
-                - [{id: *12, position: 1, pauses_before: 1, is_uncontended: true}, 11]
-                reached: 1
-                exchanges: &71 [*38, *56]
-                endings: &72 {A: *18, B: *18}
-                logs: {}
-                state:
-                  clock: {start: 1798794959.963624, length: 0.8747756481170654}
-                  changes:
-                  - *19
-                  - *20
-                  - {table: *21, row: ["13", "1"], count: 1}
-                  - {table: *21, row: ["14", "1"], count: 1}
-                  calls: []
-                  violation: null
-                  keys: []
-                  expired_keys: []
-                  ports: *22
-                  delay_queues: []
-                  has_unread_keys: false
-                lock_watch:
-                  conditions: *58
-                  states: [[[Absent], [{Expiring: 2983}]], [[{Expiring: 9893}], [{Expiring: 9878}]], [[{Expiring: 9862}], [{Expiring: 9811}]], [[{Expiring: 9799}], [{Expiring: 9766}]], [[Absent], [{Expiring: 2973}]], [[{Expiring: 9899}], [{Expiring: 9870}]], [[{Expiring: 9860}], [{Expiring: 9851}]], [[{Expiring: 9825}], [{Expiring: 9806}]], [[{Expiring: 9782}], [{Expiring: 9761}]], [[{Expiring: 9733}], [{Expiring: 9731}]], [[{Expiring: 9721}], [{Expiring: 9720}]], [[{Expiring: 9709}], [Absent]]]
-            has_references: true
-          - trial: {plan: *59, conditions: *40, is_replay: false}
-            run:
-              Ok:
-                plan: *59
-                fault: null
-                steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item cb2a8bdcbe034408aef\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'cb2a8bdcbe034408aefee5d409e67ab1', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *24
-                - *25
-                - *26
-                - *27
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 06b0f12841404499b04\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "06b0f12841404499b047e6f8a00a5ae3", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item cb2a8bdcbe034408aef\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'cb2a8bdcbe034408aefee5d409e67ab1'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {Answered: 5}, {Ended: B}, {Answered: 4}, {Answered: 6}, {Ended: A}]
-                trace:
-                - *35
-                - *36
-                - *63
-                - *64
-                - *67
-                - *68
-                - *46
-                reached: 1
-                exchanges: *47
-                endings: *48
-                logs: {}
-                state:
-                  clock: {start: 1798794961.822686, length: 0.5581254959106445}
-                  changes:
-                  - *19
-                  - *20
-                  - {table: *21, row: ["16", "1"], count: 1}
-                  calls: []
-                  violation: null
-                  keys: []
-                  expired_keys: []
-                  ports: *22
-                  delay_queues: []
-                  has_unread_keys: false
-                lock_watch:
-                  conditions: *40
-                  states: [[[Absent], [{Expiring: 2998}]], [[{Expiring: 9864}], [{Expiring: 9836}]], [[{Expiring: 9833}], [{Expiring: 9817}]], [[{Expiring: 9808}], [{Expiring: 9802}]], [[{Expiring: 9652}], [{Expiring: 9635}]], [[{Expiring: 9600}], [{Expiring: 9588}]], [[{Expiring: 9583}], [Absent]]]
-            has_references: false
-          - trial: {plan: *59, conditions: *58, is_replay: true}
-            run:
-              Ok:
-                plan: *59
-                fault: null
-                steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 65c27bfd5b794b97888\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "65c27bfd5b794b97888eaed4f3e85be2", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *24
-                - *25
-                - *26
-                - *27
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item d78e52ee9bcb483da38\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd78e52ee9bcb483da38530fee520e2fb', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *60
-                - *61
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 65c27bfd5b794b97888\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "65c27bfd5b794b97888eaed4f3e85be2"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - *62
-                - *29
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item d78e52ee9bcb483da38\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'd78e52ee9bcb483da38530fee520e2fb'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: *69
-                trace: *70
-                reached: 1
-                exchanges: *71
-                endings: *72
-                logs: {}
-                state:
-                  clock: {start: 1798794962.4625516, length: 0.7514662742614746}
-                  changes:
-                  - *19
-                  - *20
-                  - {table: *21, row: ["17", "1"], count: 1}
-                  - {table: *21, row: ["18", "1"], count: 1}
-                  calls: []
-                  violation: null
-                  keys: []
-                  expired_keys: []
-                  ports: *22
-                  delay_queues: []
-                  has_unread_keys: false
-                lock_watch:
-                  conditions: *58
-                  states: [[[Absent], [{Expiring: 2997}]], [[{Expiring: 9870}], [{Expiring: 9865}]], [[{Expiring: 9856}], [{Expiring: 9849}]], [[{Expiring: 9832}], [{Expiring: 9825}]], [[Absent], [{Expiring: 2996}]], [[{Expiring: 9928}], [{Expiring: 9926}]], [[{Expiring: 9920}], [{Expiring: 9906}]], [[{Expiring: 9885}], [{Expiring: 9869}]], [[{Expiring: 9852}], [{Expiring: 9845}]], [[{Expiring: 9824}], [{Expiring: 9802}]], [[{Expiring: 9795}], [{Expiring: 9791}]], [[{Expiring: 9765}], [Absent]]]
-            has_references: true
-          - trial: {plan: &73 {order: [A, B], pauses: [*16, *10], swaps_workers: false}, conditions: *58, is_replay: false}
-            run:
-              Ok:
-                plan: *73
-                fault: null
-                steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 8dd05d6b92404a8bb76\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8dd05d6b92404a8bb76d035de3af36a3", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *24
-                - *25
-                - *26
-                - *27
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 8dd05d6b92404a8bb76\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "8dd05d6b92404a8bb76d035de3af36a3"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 80b2ece6bebd4576838\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "80b2ece6bebd4576838f1c061b1de4cc", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 8f538186b1414089b8b\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "8f538186b1414089b8b507d8891b7d11"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item e3141e9079e8439abf0\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'e3141e9079e8439abf0071f56e05defd', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *28
                 - *29
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 80b2ece6bebd4576838\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "80b2ece6bebd4576838f1c061b1de4cc"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item e3141e9079e8439abf0\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'e3141e9079e8439abf0071f56e05defd'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {LockExpired: A}, {Answered: 6}, {Paused: 7}, {Answered: 5}, {Ended: A}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
                 trace:
                 - *35
                 - *36
-                - *63
-                - *64
-                - *74
+                - *60
+                - *61
+                - *62
                 - [*42, 6]
                 - [{id: *16, position: 0, pauses_before: 2, is_uncontended: false}, 5]
                 - [{id: *10, position: 1, pauses_before: 2, is_uncontended: true}, 7]
@@ -537,10 +399,149 @@ Checked:
                 endings: *33
                 logs: {}
                 state:
-                  clock: {start: 1798794963.326587, length: 0.6822695732116699}
+                  clock: {start: 1798831207.1166172, length: 0.3552875518798828}
                   changes:
                   - *19
                   - *20
+                  - {table: *21, row: ["13", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *22
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *58
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9979}], [{Expiring: 9977}]], [[{Expiring: 9976}], [{Expiring: 9971}]], [[{Expiring: 9970}], [{Expiring: 9966}]], [[{Expiring: 9964}], [{Expiring: 9963}]], [[Absent], [{Expiring: 2995}]], [[{Expiring: 9915}], [{Expiring: 9914}]], [[{Expiring: 9891}], [{Expiring: 9887}]], [[{Expiring: 9875}], [{Expiring: 9872}]], [[{Expiring: 9868}], [Absent]]]
+            has_references: false
+          - trial: {plan: &63 {order: [A, B], pauses: [*15], swaps_workers: false}, conditions: *58, is_replay: false}
+            run:
+              Ok:
+                plan: *63
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 622259649f6e4cb2ab7\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "622259649f6e4cb2ab7935e474a73ffc", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *24
+                - *25
+                - *26
+                - *27
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 12b5b2ac52824f7eb7f\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "12b5b2ac52824f7eb7fc1122455f08fe", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *64
+                - *65
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 622259649f6e4cb2ab7\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "622259649f6e4cb2ab7935e474a73ffc"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *66
+                - *29
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 12b5b2ac52824f7eb7f\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "12b5b2ac52824f7eb7fc1122455f08fe"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: &71 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {LockExpired: A}, {Answered: 5}, {Answered: 6}, {Waited: 7}, {Answered: 4}, {Answered: 7}, {Answered: 8}, {Ended: A}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Ended: B}]
+                trace: &72
+                - *35
+                - *36
+                - *60
+                - *61
+                - &69 [*42, 5]
+                - [*67, 6]
+                - [*68, 7]
+                - &70 [*53, 4]
+                - [{id: *16, position: 0, pauses_before: 1, is_uncontended: false}, 8]
+                - [{id: *51, position: 1, pauses_before: 1, is_uncontended: true}, 9]
+                - [{id: *11, position: 1, pauses_before: 1, is_uncontended: true}, 10]
+                - [{id: *12, position: 1, pauses_before: 1, is_uncontended: true}, 11]
+                reached: 1
+                exchanges: &73 [*38, *56]
+                endings: &74 {A: *18, B: *18}
+                logs: {}
+                state:
+                  clock: {start: 1798831207.5356295, length: 0.5174117088317871}
+                  changes:
+                  - *19
+                  - *20
+                  - {table: *21, row: ["14", "1"], count: 1}
+                  - {table: *21, row: ["15", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *22
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *58
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9924}], [{Expiring: 9910}]], [[{Expiring: 9901}], [{Expiring: 9892}]], [[{Expiring: 9889}], [{Expiring: 9882}]], [[Absent], [{Expiring: 2999}]], [[{Expiring: 9942}], [{Expiring: 9940}]], [[{Expiring: 9928}], [{Expiring: 9924}]], [[{Expiring: 9899}], [{Expiring: 9895}]], [[{Expiring: 9886}], [{Expiring: 9868}]], [[{Expiring: 9852}], [{Expiring: 9842}]], [[{Expiring: 9836}], [{Expiring: 9834}]], [[{Expiring: 9828}], [Absent]]]
+            has_references: true
+          - trial: {plan: *63, conditions: *40, is_replay: false}
+            run:
+              Ok:
+                plan: *63
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 8d6048f0cbf74391940\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8d6048f0cbf74391940af03c44b9cc1f", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *24
+                - *25
+                - *26
+                - *27
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 64b51ee84d184da7b4b\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "64b51ee84d184da7b4bf0590a1958bc6", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 8d6048f0cbf74391940\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "8d6048f0cbf74391940af03c44b9cc1f"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {Answered: 5}, {Ended: B}, {Answered: 4}, {Answered: 6}, {Ended: A}]
+                trace:
+                - *35
+                - *36
+                - *60
+                - *61
+                - *69
+                - *70
+                - *46
+                reached: 1
+                exchanges: *47
+                endings: *48
+                logs: {}
+                state:
+                  clock: {start: 1798831208.5165155, length: 0.32810187339782715}
+                  changes:
+                  - *19
+                  - *20
+                  - {table: *21, row: ["17", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *22
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *40
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9948}], [{Expiring: 9932}]], [[{Expiring: 9920}], [{Expiring: 9905}]], [[{Expiring: 9902}], [{Expiring: 9899}]], [[{Expiring: 9829}], [{Expiring: 9825}]], [[{Expiring: 9809}], [{Expiring: 9808}]], [[{Expiring: 9797}], [Absent]]]
+            has_references: false
+          - trial: {plan: *63, conditions: *58, is_replay: true}
+            run:
+              Ok:
+                plan: *63
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item a60ebc7246994106804\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a60ebc7246994106804d508fd644a7a0', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *24
+                - *25
+                - *26
+                - *27
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 35754940bbe544cc984\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "35754940bbe544cc984e97b2415039ad", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *64
+                - *65
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item a60ebc7246994106804\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'a60ebc7246994106804d508fd644a7a0'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *66
+                - *29
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 35754940bbe544cc984\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "35754940bbe544cc984e97b2415039ad"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *71
+                trace: *72
+                reached: 1
+                exchanges: *73
+                endings: *74
+                logs: {}
+                state:
+                  clock: {start: 1798831208.8663356, length: 0.46314191818237305}
+                  changes:
+                  - *19
+                  - *20
+                  - {table: *21, row: ["18", "1"], count: 1}
                   - {table: *21, row: ["19", "1"], count: 1}
                   calls: []
                   violation: null
@@ -551,17 +552,127 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *58
-                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9957}], [{Expiring: 9955}]], [[{Expiring: 9954}], [{Expiring: 9942}]], [[{Expiring: 9923}], [{Expiring: 9891}]], [[{Expiring: 9887}], [{Expiring: 9883}]], [[Absent], [{Expiring: 2993}]], [[{Expiring: 9918}], [{Expiring: 9905}]], [[{Expiring: 9866}], [{Expiring: 9840}]], [[{Expiring: 9830}], [{Expiring: 9816}]], [[{Expiring: 9801}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9951}], [{Expiring: 9949}]], [[{Expiring: 9948}], [{Expiring: 9935}]], [[{Expiring: 9934}], [{Expiring: 9932}]], [[Absent], [{Expiring: 2997}]], [[{Expiring: 9914}], [{Expiring: 9903}]], [[{Expiring: 9888}], [{Expiring: 9875}]], [[{Expiring: 9855}], [{Expiring: 9847}]], [[{Expiring: 9824}], [{Expiring: 9823}]], [[{Expiring: 9806}], [{Expiring: 9800}]], [[{Expiring: 9789}], [{Expiring: 9772}]], [[{Expiring: 9741}], [Absent]]]
+            has_references: true
+          - trial: {plan: *75, conditions: &78 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Timeout}}, is_replay: false}
+            run:
+              Ok:
+                plan: *75
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 320b6be72aaa4300be2\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "320b6be72aaa4300be213cedd499994b", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *24
+                - *25
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 398ed39d49fe4f938c1\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "398ed39d49fe4f938c1d696a77200eb5", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *26
+                - *27
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 320b6be72aaa4300be2\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "320b6be72aaa4300be213cedd499994b"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *76
+                trace: *77
+                reached: 1
+                exchanges: *47
+                endings: *48
+                logs: {}
+                state:
+                  clock: {start: 1798831209.5487807, length: 0.6440086364746094}
+                  changes:
+                  - *19
+                  - *20
+                  - {table: *21, row: ["20", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *22
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *78
+                  states: [[[Absent], [{Expiring: 2974}]], [[{Expiring: 9908}], [{Expiring: 9885}]], [[{Expiring: 15985}], [{Expiring: 15965}]], [[{Expiring: 15922}], [{Expiring: 15907}]], [[{Expiring: 15892}], [{Expiring: 15878}]], [[{Expiring: 15859}], [{Expiring: 15838}]], [[{Expiring: 15817}], [Absent]]]
+            has_references: false
+          - trial: {plan: *75, conditions: &79 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Error}}, is_replay: false}
+            run:
+              Ok:
+                plan: *75
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item ce071f0cc36641b686f\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ce071f0cc36641b686fb63f82ab9d8db', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *24
+                - *25
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item da0f9b25cb9b41b7b6d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'da0f9b25cb9b41b7b6d64749e43e6efa', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Error: {message: locklab_source_probe, conflict: null}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: Reject, overlaps_job: false, follows_response: false}
+                - *26
+                - *27
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item ce071f0cc36641b686f\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'ce071f0cc36641b686fb63f82ab9d8db'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *76
+                trace: *77
+                reached: 1
+                exchanges: &80 [*38, {slot: B, request: POST /lease_only, status: 500, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>500 Internal Server Error</title>\n<h1>Internal Server Error</h1>\n<p>The server encountered an internal error and was unable to complete your request. Either the server is overloaded or there is an error in the application.</p>\n"}]
+                endings: &81 {A: *18, B: {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 500\n"}}
+                logs:
+                  B: "[2027-01-01 19:20:10,750] ERROR in app: Exception on /lease_only [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 155, in view\n    with lock():\n  File \"/usr/lib/python3.11/contextlib.py\", line 137, in __enter__\n    return next(self.gen)\n           ^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 86, in lease\n    token = acquire(ttl)\n            ^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 76, in acquire\n    require(store.set(KEY, token, nx=True, ex=ttl))\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1437, in read_response\n    raise response\nredis.exceptions.ResponseError: REJECTED locklab_source_probe\n127.0.0.1 - - [01/Jan/2027 19:20:10] \"\e[35m\e[1mPOST /lease_only HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798831210.261483, length: 0.7917122840881348}
+                  changes:
+                  - *19
+                  - *20
+                  - {table: *21, row: ["21", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *22
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *79
+                  states: [[[Absent], [{Expiring: 2991}]], [[{Expiring: 9880}], [{Expiring: 9835}]], [[{Expiring: 15986}], [{Expiring: 15983}]], [[{Expiring: 15932}], [{Expiring: 15911}]], [[{Expiring: 15897}], [{Expiring: 15887}]], [[{Expiring: 15875}], [{Expiring: 15870}]], [[{Expiring: 15861}], [Absent]]]
+            has_references: false
+          - trial: {plan: *75, conditions: &82 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Disconnect}}, is_replay: false}
+            run:
+              Ok:
+                plan: *75
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item eeb437656411415b9fd\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'eeb437656411415b9fda5f930b1cb378', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *24
+                - *25
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item ae3abc82c39c444caa9\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ae3abc82c39c444caa9a7a3a2c29d5bd', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
+                - *26
+                - *27
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item eeb437656411415b9fd\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'eeb437656411415b9fda5f930b1cb378'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *76
+                trace: *77
+                reached: 1
+                exchanges: *80
+                endings: *81
+                logs:
+                  B: "[2027-01-01 19:20:11,322] ERROR in app: Exception on /lease_only [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 155, in view\n    with lock():\n  File \"/usr/lib/python3.11/contextlib.py\", line 137, in __enter__\n    return next(self.gen)\n           ^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 86, in lease\n    token = acquire(ttl)\n            ^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 76, in acquire\n    require(store.set(KEY, token, nx=True, ex=ttl))\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 132, in call_with_retry\n    raise error\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1407, in read_response\n    response = self._parser.read_response(\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 238, in read_response\n    self.read_from_socket(timeout=timeout)\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 194, in read_from_socket\n    raise ConnectionError(SERVER_CLOSED_CONNECTION_ERROR)\nredis.exceptions.ConnectionError: Connection closed by server.\n127.0.0.1 - - [01/Jan/2027 19:20:11] \"\e[35m\e[1mPOST /lease_only HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798831211.0938094, length: 0.4696357250213623}
+                  changes:
+                  - *19
+                  - *20
+                  - {table: *21, row: ["22", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *22
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *82
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9941}], [{Expiring: 9937}]], [[{Expiring: 15987}], [{Expiring: 15980}]], [[{Expiring: 15954}], [{Expiring: 15942}]], [[{Expiring: 15922}], [{Expiring: 15920}]], [[{Expiring: 15919}], [{Expiring: 15918}]], [[{Expiring: 15905}], [Absent]]]
             has_references: false
         sources:
           "0":
             was_tried: true
             traces: [[*13, [{file: shop.py, line: 76, function: acquire, is_package: false}, {file: shop.py, line: 86, function: lease, is_package: false}, {file: shop.py, line: 155, function: view, is_package: false}]]]
             naming_table: []
-          "3":
+          "4":
             was_tried: true
-            traces: [[*34, [&75 {file: shop.py, line: 57, function: unguarded, is_package: false}, {file: shop.py, line: 156, function: view, is_package: false}]]]
-            naming_table: [[3930722962, *75]]
+            traces: [[*14, [&84 {file: shop.py, line: 43, function: stock, is_package: false}, &85 {file: shop.py, line: 53, function: unguarded, is_package: false}, &83 {file: shop.py, line: 156, function: view, is_package: false}]], [*34, [&86 {file: shop.py, line: 57, function: unguarded, is_package: false}, *83]]]
+            naming_table: [[3463327077, *84], [3463327077, *85], [3930722962, *86]]
         failure: null
   unchecked: []
   independent: []

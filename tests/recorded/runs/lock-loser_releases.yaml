@@ -24,13 +24,13 @@ Checked:
       - plan: &24 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 6311f053b1514e8f8d0\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6311f053b1514e8f8d094f2562ba78a1", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item d4f71ed0686e4a47b80\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd4f71ed0686e4a47b8017d9fe1480f8b', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &25 {slot: A, statement: &2 {Sql: [[SELECT stock FROM items WHERE id = $1, ["1"]]]}, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &6 {Rows: {columns: [stock], first: ["1"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &26 {slot: A, statement: &7 {Sql: [[UPDATE items SET stock = $1 WHERE id = $2, ["0", "1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &27 {slot: A, statement: &8 {Sql: [[INSERT INTO orders (item) VALUES ($1), ["1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &28 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &29 {slot: A, statement: &3 {Redis: {name: DEL, text: 'DEL shop:item', arguments: [!bytes 'shop:item'], keys: [[DEL, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item c6c0376ca96f4cadb05\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c6c0376ca96f4cadb0534acecc555c3e', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 1efc8f9971944438a38\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1efc8f9971944438a383da34dca13716", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &30 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: &9 {Rows: {columns: [stock], first: ["0"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &31 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &32 {slot: B, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
@@ -51,7 +51,7 @@ Checked:
         endings: &36 {A: &19 {has_succeeded: true, exit: {Code: 0}, stdout: sold, stderr: ""}, B: &18 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 410\n"}}
         logs: {}
         state:
-          clock: {start: 1798795029.3496058, length: 0.9271173477172852}
+          clock: {start: 1798831535.9011753, length: 0.3447444438934326}
           changes:
           - &20
             table: &4 {name: items, columns: [&5 {name: id, is_key: true, data_type: "", is_generated: false}, {name: stock, is_key: false, data_type: "", is_generated: false}, {name: fence, is_key: false, data_type: "", is_generated: false}], quoted: public.items, is_view: false}
@@ -66,19 +66,19 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &23 [12044, 21374, 24200, 24374, 33175, 34119, 34127, 34341, 35707, 35745, 37167, 38531, 38717, 39627, 40039, 40623, 41873, 41875, 42259, 45333, 45953, 46669]
+          ports: &23 [18898, 19545, 22299, 25707, 33539, 33935, 35691, 35995, 37259, 38295, 39481, 40627, 41169, 42559, 43061, 43961, 44177, 44385, 44499, 44537, 44951, 46453]
           delay_queues: []
           has_unread_keys: false
       - plan: {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 0d3c70c1197a4a88a3d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "0d3c70c1197a4a88a3d9bb7509a3728c", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 71188deef47d4f44a17\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "71188deef47d4f44a17cdfd7e20c9d58", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *6, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *7, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *8, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 14af5518215e414e8ae\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "14af5518215e414e8ae58ea87f6cff53", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item e868c6e5f6ad45feaef\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'e868c6e5f6ad45feaef18db089362191', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *2, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *9, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
@@ -99,7 +99,7 @@ Checked:
         endings: &62 {A: *18, B: *19}
         logs: {}
         state:
-          clock: {start: 1798795030.3799164, length: 0.7682247161865234}
+          clock: {start: 1798831536.2810905, length: 0.18140459060668945}
           changes:
           - *20
           - *21
@@ -114,13 +114,13 @@ Checked:
       - plan: *24
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item b7d50abcfb004586a0c\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'b7d50abcfb004586a0c58d1ff97a64a7', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 86659023730b411e9d2\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "86659023730b411e9d23d27543424d59", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *25
         - *26
         - *27
         - *28
         - *29
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 2fdf2119558c4ed4919\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "2fdf2119558c4ed4919ddf6c3cea6b31", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 0bdc37853f864b5bb84\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "0bdc37853f864b5bb846093dc4b09e36", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *30
         - *31
         - *32
@@ -131,7 +131,7 @@ Checked:
         endings: *36
         logs: {}
         state:
-          clock: {start: 1798795031.2883425, length: 0.5450692176818848}
+          clock: {start: 1798831536.4902887, length: 0.33838486671447754}
           changes:
           - *20
           - *21
@@ -147,19 +147,19 @@ Checked:
       entries:
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*37], swaps_workers: false}
+            plan: &79 {order: [A, B], pauses: [*37], swaps_workers: false}
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 2f10eebfe96241cd8a2\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "2f10eebfe96241cd8a23de13d4df189f", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 82a0206218a14c5dbab\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "82a0206218a14c5dbab12fc03844a425", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *25
             - *26
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 6ca4e064d3ff4a04b14\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6ca4e064d3ff4a04b143c5a060c4e716", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item b654ac34c76649ee9f2\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'b654ac34c76649ee9f29c5b4fc55daf9', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
             - *32
             - *27
             - *28
             - &45 {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-            events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 2}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}]
-            trace:
+            events: &80 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 2}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}]
+            trace: &81
             - *38
             - *39
             - [&46 {id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 3]
@@ -173,7 +173,7 @@ Checked:
             endings: &53 {A: *19, B: {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
             logs: {}
             state:
-              clock: {start: 1798795032.0249565, length: 0.5848512649536133}
+              clock: {start: 1798831536.9942627, length: 0.4061911106109619}
               changes:
               - *20
               - *21
@@ -201,13 +201,13 @@ Checked:
             plan: *24
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item b72e6763aecf4bb59e8\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'b72e6763aecf4bb59e89738492f15ac2', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item a9ca3e92168647968c6\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a9ca3e92168647968c674cd7d6329532', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *25
             - *26
             - *27
             - *28
             - *29
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 9997c8e7b507459ca60\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "9997c8e7b507459ca60e7378aea46330", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 93cac431dbf44539a6a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "93cac431dbf44539a6a67db3757f5fbd", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *30
             - *31
             - *32
@@ -218,7 +218,7 @@ Checked:
             endings: *36
             logs: {}
             state:
-              clock: {start: 1798795039.2999933, length: 0.9361507892608643}
+              clock: {start: 1798831540.4653537, length: 0.17243623733520508}
               changes:
               - *20
               - *21
@@ -235,6 +235,7 @@ Checked:
           holder: A
           keys: [[0, !bytes 'shop:item']]
           are_known: false
+          denied: [0]
           runs:
           - trial: {plan: *24, conditions: &43 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false}, is_replay: false}
             run:
@@ -242,13 +243,13 @@ Checked:
                 plan: *24
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 3bfccd8a068142eabf7\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "3bfccd8a068142eabf79ffd1feb1bf63", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 80f432905e0e4242b93\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "80f432905e0e4242b93939cbb32cba6a", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *25
                 - *26
                 - *27
                 - *28
                 - *29
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item ee7f5a71ee8c41ce9d5\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ee7f5a71ee8c41ce9d52e044cdbc8127', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 55a57169c7c940048ca\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "55a57169c7c940048cab112e14b35c14", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *30
                 - *31
                 - *32
@@ -259,7 +260,7 @@ Checked:
                 endings: *36
                 logs: {}
                 state:
-                  clock: {start: 1798795035.7173302, length: 0.6957333087921143}
+                  clock: {start: 1798831539.003397, length: 0.41357898712158203}
                   changes:
                   - *20
                   - *21
@@ -273,7 +274,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *43
-                  states: [[[Absent], [{Expiring: 2975}]], [[{Expiring: 9931}], [{Expiring: 9918}]], [[{Expiring: 9912}], [{Expiring: 9877}]], [[{Expiring: 9875}], [{Expiring: 9874}]], [[{Expiring: 9872}], [{Expiring: 9872}]], [[{Expiring: 9864}], [Absent]], [[Absent], [{Expiring: 2991}]], [[{Expiring: 9898}], [{Expiring: 9883}]], [[{Expiring: 9871}], [{Expiring: 9852}]], [[{Expiring: 9820}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9913}], [{Expiring: 9910}]], [[{Expiring: 9898}], [{Expiring: 9874}]], [[{Expiring: 9864}], [{Expiring: 9855}]], [[{Expiring: 9852}], [{Expiring: 9849}]], [[{Expiring: 9839}], [Absent]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9966}], [{Expiring: 9952}]], [[{Expiring: 9946}], [{Expiring: 9941}]], [[{Expiring: 9937}], [Absent]]]
             has_references: false
           - trial: {plan: &44 {order: [A, B], pauses: [*15], swaps_workers: false}, conditions: *43, is_replay: false}
             run:
@@ -281,9 +282,9 @@ Checked:
                 plan: *44
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item a21589acd13747cb98c\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a21589acd13747cb98cb3fd49e247a69', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 68ad088d73e4472883a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "68ad088d73e4472883a7eb0e256bff37", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *25
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item a9071fe608ad409784c\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a9071fe608ad409784c0561fba121486', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 89b3e9179c544c6ea87\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "89b3e9179c544c6ea877743260b23bac", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *32
                 - *26
                 - *27
@@ -304,7 +305,7 @@ Checked:
                 endings: *53
                 logs: {}
                 state:
-                  clock: {start: 1798795036.4705114, length: 0.7697856426239014}
+                  clock: {start: 1798831539.427472, length: 0.30055713653564453}
                   changes:
                   - *20
                   - *21
@@ -318,7 +319,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *43
-                  states: [[[Absent], [{Expiring: 2983}]], [[{Expiring: 9810}], [{Expiring: 9792}]], [[{Expiring: 9751}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2997}]], [[{Expiring: 9870}], [{Expiring: 9869}]], [[{Expiring: 9868}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
           - trial: {plan: *44, conditions: &63 {keys: [[0, !bytes 'shop:item']], expiring: [0], is_real_time: false}, is_replay: false}
             run:
@@ -326,9 +327,9 @@ Checked:
                 plan: *44
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 2fd7b9f3bfed421b9e0\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "2fd7b9f3bfed421b9e01c57adb327cc5", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item ad9e5d53adaa435d889\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ad9e5d53adaa435d889a26008039dd4a', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - {slot: A, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *9, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 68fab231ebf5425b978\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "68fab231ebf5425b978530c19f053919", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 3b5a76cfa7bd435596e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "3b5a76cfa7bd435596e61a77fa6dde73", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - &65 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *6, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - &66 {slot: B, statement: *7, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - &67 {slot: B, statement: *8, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
@@ -353,7 +354,7 @@ Checked:
                 endings: *62
                 logs: {}
                 state:
-                  clock: {start: 1798795037.3176746, length: 0.7139372825622559}
+                  clock: {start: 1798831539.7376404, length: 0.3020319938659668}
                   changes:
                   - *20
                   - *21
@@ -367,7 +368,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *63
-                  states: [[[Absent], [{Expiring: 2977}]], [[Absent], [{Expiring: 2986}]], [[{Expiring: 9915}], [{Expiring: 9908}]], [[{Expiring: 9901}], [{Expiring: 9894}]], [[{Expiring: 9892}], [{Expiring: 9886}]], [[{Expiring: 9880}], [{Expiring: 9873}]], [[{Expiring: 9854}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 3000}]], [[Absent], [{Expiring: 2999}]], [[{Expiring: 9935}], [{Expiring: 9931}]], [[{Expiring: 9929}], [{Expiring: 9922}]], [[{Expiring: 9921}], [{Expiring: 9919}]], [[{Expiring: 9916}], [{Expiring: 9913}]], [[{Expiring: 9910}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
           - trial: {plan: &64 {order: [A, B], pauses: [*16], swaps_workers: false}, conditions: *63, is_replay: false}
             run:
@@ -375,12 +376,12 @@ Checked:
                 plan: *64
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item ecf23318109446a5a5c\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ecf23318109446a5a5c7de4755d5c593', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item bd415f1a254741a3b55\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'bd415f1a254741a3b55f394622178587', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *25
                 - *26
                 - *27
                 - *28
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 47807d85ada84a559ae\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "47807d85ada84a559ae53bfd9200d094", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item ba7ab2375c1d458bbb7\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ba7ab2375c1d458bbb70bea2003449aa', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *65
                 - *66
                 - *29
@@ -406,7 +407,7 @@ Checked:
                 endings: &78 {A: *19, B: *19}
                 logs: {}
                 state:
-                  clock: {start: 1798795038.091302, length: 0.9767796993255615}
+                  clock: {start: 1798831540.0735466, length: 0.3433983325958252}
                   changes:
                   - *20
                   - *21
@@ -421,7 +422,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *63
-                  states: [[[Absent], [{Expiring: 2993}]], [[{Expiring: 9922}], [{Expiring: 9906}]], [[{Expiring: 9881}], [{Expiring: 9865}]], [[{Expiring: 9858}], [{Expiring: 9833}]], [[Absent], [{Expiring: 2999}]], [[{Expiring: 9930}], [{Expiring: 9926}]], [[{Expiring: 9922}], [{Expiring: 9916}]], [[{Expiring: 9880}], [{Expiring: 9865}]], [[{Expiring: 9841}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2997}]], [[{Expiring: 9949}], [{Expiring: 9940}]], [[{Expiring: 9938}], [{Expiring: 9929}]], [[{Expiring: 9927}], [{Expiring: 9926}]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9948}], [{Expiring: 9945}]], [[{Expiring: 9939}], [{Expiring: 9931}]], [[{Expiring: 9915}], [{Expiring: 9907}]], [[{Expiring: 9901}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: true
           - trial: {plan: *64, conditions: *43, is_replay: false}
             run:
@@ -429,12 +430,12 @@ Checked:
                 plan: *64
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 97114d98f3674480b63\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "97114d98f3674480b635b502743840fe", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 9969131d22b34dd99b1\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "9969131d22b34dd99b1af86e0f3e75fe", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *25
                 - *26
                 - *27
                 - *28
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 8efa22819ad445ffb55\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8efa22819ad445ffb556943a29558f74", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 5258f88b49634225b72\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "5258f88b49634225b72aaaec88e2cd3e", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *32
                 - *45
                 events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}, {Answered: 4}, {Answered: 7}, {Ended: A}]
@@ -452,7 +453,7 @@ Checked:
                 endings: *53
                 logs: {}
                 state:
-                  clock: {start: 1798795040.4744518, length: 0.8697268962860107}
+                  clock: {start: 1798831540.676624, length: 0.21248912811279297}
                   changes:
                   - *20
                   - *21
@@ -466,7 +467,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *43
-                  states: [[[Absent], [{Expiring: 2991}]], [[{Expiring: 9897}], [{Expiring: 9869}]], [[{Expiring: 9868}], [{Expiring: 9863}]], [[{Expiring: 9844}], [{Expiring: 9821}]], [[{Expiring: 9657}], [{Expiring: 9642}]], [[{Expiring: 9612}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2998}]], [[{Expiring: 9967}], [{Expiring: 9963}]], [[{Expiring: 9958}], [{Expiring: 9954}]], [[{Expiring: 9949}], [{Expiring: 9945}]], [[{Expiring: 9897}], [{Expiring: 9896}]], [[{Expiring: 9891}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
           - trial: {plan: *64, conditions: *63, is_replay: true}
             run:
@@ -474,12 +475,12 @@ Checked:
                 plan: *64
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 1a3a7c24c22a47f7824\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1a3a7c24c22a47f782401834b8f40ade", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 9e61ee0e13be41bdb79\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "9e61ee0e13be41bdb794d7cc6e66fda5", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *25
                 - *26
                 - *27
                 - *28
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 27e150d4f5ee407a9f9\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "27e150d4f5ee407a9f92b82cb6fa7af7", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 91e7686b9a5440ddab5\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "91e7686b9a5440ddab5fb70e4b951c32", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *65
                 - *66
                 - *29
@@ -493,7 +494,7 @@ Checked:
                 endings: *78
                 logs: {}
                 state:
-                  clock: {start: 1798795041.4062212, length: 1.0059363842010498}
+                  clock: {start: 1798831540.9109604, length: 0.2763240337371826}
                   changes:
                   - *20
                   - *21
@@ -508,15 +509,128 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *63
-                  states: [[[Absent], [{Expiring: 2995}]], [[{Expiring: 9923}], [{Expiring: 9918}]], [[{Expiring: 9906}], [{Expiring: 9885}]], [[{Expiring: 9862}], [{Expiring: 9838}]], [[Absent], [{Expiring: 2990}]], [[{Expiring: 9860}], [{Expiring: 9826}]], [[{Expiring: 9803}], [{Expiring: 9792}]], [[{Expiring: 9758}], [{Expiring: 9735}]], [[{Expiring: 9718}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9968}], [{Expiring: 9962}]], [[{Expiring: 9961}], [{Expiring: 9955}]], [[{Expiring: 9952}], [{Expiring: 9948}]], [[Absent], [{Expiring: 2998}]], [[{Expiring: 9964}], [{Expiring: 9962}]], [[{Expiring: 9961}], [{Expiring: 9956}]], [[{Expiring: 9944}], [{Expiring: 9935}]], [[{Expiring: 9928}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: true
+          - trial: {plan: *79, conditions: &82 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Timeout}}, is_replay: false}
+            run:
+              Ok:
+                plan: *79
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item f410819e1c5142c59c3\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'f410819e1c5142c59c33c00e006de0bc', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *25
+                - *26
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 6bffa619e52c446c860\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6bffa619e52c446c860fbf3b2280a7f1", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *32
+                - *27
+                - *28
+                - *45
+                events: *80
+                trace: *81
+                reached: 1
+                exchanges: *52
+                endings: *53
+                logs: {}
+                state:
+                  clock: {start: 1798831541.2419462, length: 0.26567602157592773}
+                  changes:
+                  - *20
+                  - *21
+                  - {table: *22, row: ["19", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *23
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *82
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9956}], [{Expiring: 9951}]], [[{Expiring: 15988}], [{Expiring: 15977}]], [[{Expiring: 15959}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+            has_references: false
+          - trial: {plan: *79, conditions: &84 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Error}}, is_replay: false}
+            run:
+              Ok:
+                plan: *79
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 6e5b55b879784bad929\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6e5b55b879784bad92942f69117e2c3d", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *25
+                - *26
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item c2510fd2587e49129d6\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c2510fd2587e49129d668850e1b8f9ff', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: &83 {Error: {message: locklab_source_probe, conflict: null}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: Reject, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: *3, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *83, transaction: null, request: 1, database: 0, is_poll: false, tampering: Reject, overlaps_job: false, follows_response: false}
+                - *27
+                - *28
+                - *29
+                events: *80
+                trace: *81
+                reached: 1
+                exchanges: &85 [*41, {slot: B, request: POST /loser_releases, status: 500, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>500 Internal Server Error</title>\n<h1>Internal Server Error</h1>\n<p>The server encountered an internal error and was unable to complete your request. Either the server is overloaded or there is an error in the application.</p>\n"}]
+                endings: &86 {A: *19, B: {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 500\n"}}
+                logs:
+                  B: "[2027-01-01 19:25:41,708] ERROR in app: Exception on /loser_releases [POST]\nTraceback (most recent call last):\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 331, in loser_releases\n    acquire()\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 76, in acquire\n    require(store.set(KEY, token, nx=True, ex=ttl))\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1437, in read_response\n    raise response\nredis.exceptions.ResponseError: REJECTED locklab_source_probe\n\nDuring handling of the above exception, another exception occurred:\n\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 334, in loser_releases\n    store.delete(KEY)\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 2870, in delete\n    return self.execute_command(\"DEL\", *names)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1437, in read_response\n    raise response\nredis.exceptions.ResponseError: REJECTED locklab_source_probe\n127.0.0.1 - - [01/Jan/2027 19:25:41] \"\e[35m\e[1mPOST /loser_releases HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798831541.5543134, length: 0.41846299171447754}
+                  changes:
+                  - *20
+                  - *21
+                  - {table: *22, row: ["20", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *23
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *84
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9976}], [{Expiring: 9974}]], [[{Expiring: 15982}], [{Expiring: 15978}]], [[{Expiring: 15951}], [{Expiring: 15951}]], [[{Expiring: 15907}], [{Expiring: 15903}]], [[{Expiring: 15900}], [{Expiring: 15893}]], [[{Expiring: 15887}], [{Expiring: 15864}]], [[{Expiring: 15854}], [Absent]]]
+            has_references: false
+          - trial: {plan: *79, conditions: &87 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Disconnect}}, is_replay: false}
+            run:
+              Ok:
+                plan: *79
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 75a9c74953194aca95a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "75a9c74953194aca95a2bc159936c323", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *25
+                - *26
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item b24d35e02622414e978\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'b24d35e02622414e978b88efc81d58d2', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: *3, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: true, overlaps_job: false, follows_response: false}
+                - *27
+                - *28
+                - *45
+                events: *80
+                trace: *81
+                reached: 1
+                exchanges: *85
+                endings: *86
+                logs:
+                  B: "[2027-01-01 19:25:42,366] ERROR in app: Exception on /loser_releases [POST]\nTraceback (most recent call last):\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 331, in loser_releases\n    acquire()\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 76, in acquire\n    require(store.set(KEY, token, nx=True, ex=ttl))\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 132, in call_with_retry\n    raise error\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1407, in read_response\n    response = self._parser.read_response(\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 238, in read_response\n    self.read_from_socket(timeout=timeout)\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 194, in read_from_socket\n    raise ConnectionError(SERVER_CLOSED_CONNECTION_ERROR)\nredis.exceptions.ConnectionError: Connection closed by server.\n\nDuring handling of the above exception, another exception occurred:\n\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 334, in loser_releases\n    store.delete(KEY)\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 2870, in delete\n    return self.execute_command(\"DEL\", *names)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 132, in call_with_retry\n    raise error\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1407, in read_response\n    response = self._parser.read_response(\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 238, in read_response\n    self.read_from_socket(timeout=timeout)\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 194, in read_from_socket\n    raise ConnectionError(SERVER_CLOSED_CONNECTION_ERROR)\nredis.exceptions.ConnectionError: Connection closed by server.\n127.0.0.1 - - [01/Jan/2027 19:25:42] \"\e[35m\e[1mPOST /loser_releases HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798831542.0393054, length: 0.5698957443237305}
+                  changes:
+                  - *20
+                  - *21
+                  - {table: *22, row: ["21", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *23
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *87
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9872}], [{Expiring: 9870}]], [[{Expiring: 15988}], [{Expiring: 15979}]], [[{Expiring: 15960}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+            has_references: false
         sources:
           "0": {was_tried: true, traces: [[*14, [{file: shop.py, line: 76, function: acquire, is_package: false}, {file: shop.py, line: 331, function: loser_releases, is_package: false}]]], naming_table: []}
           "1": {was_tried: true, traces: [[*13, [{file: shop.py, line: 334, function: loser_releases, is_package: false}]]], naming_table: []}
           "3":
             was_tried: true
-            traces: [[*37, [&79 {file: shop.py, line: 57, function: unguarded, is_package: false}, {file: shop.py, line: 332, function: loser_releases, is_package: false}]]]
-            naming_table: [[3930722962, *79]]
+            traces: [[*15, [&89 {file: shop.py, line: 43, function: stock, is_package: false}, &90 {file: shop.py, line: 53, function: unguarded, is_package: false}, &88 {file: shop.py, line: 332, function: loser_releases, is_package: false}]], [*37, [&91 {file: shop.py, line: 57, function: unguarded, is_package: false}, *88]]]
+            naming_table: [[3463327077, *89], [3463327077, *90], [3930722962, *91]]
         failure: null
   unchecked: []
   independent: []

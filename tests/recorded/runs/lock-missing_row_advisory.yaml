@@ -24,24 +24,24 @@ Checked:
       - plan: &21 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item f4d025e51f6341d2b7c\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'f4d025e51f6341d2b7c3b5a5d8cd94cd', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item c36f32ace3d543dcb62\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c36f32ace3d543dcb626316b4e8e5b8e', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &22 {slot: A, statement: &1 {Sql: [[SELECT pg_advisory_xact_lock(1), []]]}, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &2 {Rows: {columns: [pg_advisory_xact_lock], first: ["''"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &23 {slot: A, statement: {Sql: [[SELECT 1 FROM orders, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &3 {Rows: {columns: ["?column?"], first: [], count: 0}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &24 {slot: A, statement: &4 {Sql: [[INSERT INTO orders (item) VALUES ($1), ["1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &5 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &25 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item f4d025e51f6341d2b7c\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'f4d025e51f6341d2b7c3b5a5d8cd94cd'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 1fc5715df0ad45bf8e6\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1fc5715df0ad45bf8e6ed264e5a64eac", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c36f32ace3d543dcb62\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c36f32ace3d543dcb626316b4e8e5b8e'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 038fda0a0d5b46b7887\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "038fda0a0d5b46b7887b3ce3acb75104", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &26 {slot: B, statement: *1, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &27 {slot: B, statement: {Sql: [[SELECT 1 FROM orders, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: &6 {Rows: {columns: ["?column?"], first: ["1"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &28 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 1fc5715df0ad45bf8e6\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "1fc5715df0ad45bf8e6ed264e5a64eac"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 038fda0a0d5b46b7887\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "038fda0a0d5b46b7887b3ce3acb75104"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: &29 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Ended: B}]
         trace: &30
         - &34 [{id: &12 {actor: A, label: 2982580327, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
         - &35 [{id: &13 {actor: A, label: 1235878123, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
         - &36 [{id: &14 {actor: A, label: 4183680169, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
         - &58 [{id: &33 {actor: A, label: 2716631783, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - &71 [{id: &15 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
+        - &59 [{id: &15 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
         - [{id: &16 {actor: A, label: 3734284756, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 5]
         - [{id: &7 {actor: B, label: 2982580327, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
         - [{id: &8 {actor: B, label: 1235878123, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 7]
@@ -53,29 +53,29 @@ Checked:
         endings: &32 {A: &18 {has_succeeded: true, exit: {Code: 0}, stdout: sold, stderr: ""}, B: &17 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 410\n"}}
         logs: {}
         state:
-          clock: {start: 1798793606.85979, length: 0.36723756790161133}
+          clock: {start: 1798831681.9748008, length: 0.6941061019897461}
           changes: [{table: &19 {name: orders, columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: item, is_key: false, data_type: "", is_generated: false}], quoted: public.orders, is_view: false}, row: ["2", "1"], count: 1}]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &20 [12219, 21318, 25008, 25954, 33455, 33555, 33575, 34423, 35173, 35183, 35787, 36053, 36173, 37751, 37805, 38427, 40811, 41879, 43531, 44313, 44609, 45243]
+          ports: &20 [13173, 14377, 18476, 19964, 32835, 32973, 33317, 34627, 35759, 35779, 36401, 36805, 38291, 39699, 41167, 41723, 42371, 42477, 43195, 44293, 44533, 46813]
           delay_queues: []
           has_unread_keys: false
       - plan: {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item b41af0a9bdf8486ea9a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'b41af0a9bdf8486ea9aadfafc98a7b62', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 622d4d8cdf144a30aef\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "622d4d8cdf144a30aef6411b89a1529e", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *1, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: {Sql: [[SELECT 1 FROM orders, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item b41af0a9bdf8486ea9a\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'b41af0a9bdf8486ea9aadfafc98a7b62'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item dc5cb28d56f14c61854\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'dc5cb28d56f14c61854b9c9520bacc87', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 622d4d8cdf144a30aef\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "622d4d8cdf144a30aef6411b89a1529e"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item df0d9c3cfaca4df5bc4\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'df0d9c3cfaca4df5bc40d40d24f7c717', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *1, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: {Sql: [[SELECT 1 FROM orders, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *6, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item dc5cb28d56f14c61854\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'dc5cb28d56f14c61854b9c9520bacc87'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item df0d9c3cfaca4df5bc4\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'df0d9c3cfaca4df5bc40d40d24f7c717'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Ended: A}]
         trace:
         - [{id: *7, position: 0, pauses_before: 0, is_uncontended: false}, 0]
@@ -94,7 +94,7 @@ Checked:
         endings: &55 {A: *17, B: *18}
         logs: {}
         state:
-          clock: {start: 1798793607.306482, length: 0.7172625064849854}
+          clock: {start: 1798831682.7188466, length: 0.5954525470733643}
           changes: [{table: *19, row: ["3", "1"], count: 1}]
           calls: []
           violation: null
@@ -106,17 +106,17 @@ Checked:
       - plan: *21
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item d4f93fbfd5c44a1c966\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd4f93fbfd5c44a1c966b155a1d4c7bb1', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 7ccec8e6b0dd4b1abcc\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "7ccec8e6b0dd4b1abcc9fcfec3f6941f", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *22
         - *23
         - *24
         - *25
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item d4f93fbfd5c44a1c966\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'd4f93fbfd5c44a1c966b155a1d4c7bb1'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 2777b9508af44b09989\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "2777b9508af44b099893a26045e78235", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 7ccec8e6b0dd4b1abcc\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "7ccec8e6b0dd4b1abcc9fcfec3f6941f"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item db5c1fcb17c6400c9e1\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'db5c1fcb17c6400c9e1eec019237a526', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *26
         - *27
         - *28
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 2777b9508af44b09989\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "2777b9508af44b099893a26045e78235"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item db5c1fcb17c6400c9e1\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'db5c1fcb17c6400c9e1eec019237a526'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: *29
         trace: *30
         reached: 0
@@ -124,7 +124,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798793608.2002423, length: 0.6768708229064941}
+          clock: {start: 1798831683.3544805, length: 0.6755096912384033}
           changes: [{table: *19, row: ["4", "1"], count: 1}]
           calls: []
           violation: null
@@ -137,23 +137,23 @@ Checked:
       entries:
       - Schedule:
           run:
-            plan: &60 {order: [A, B], pauses: [*33], swaps_workers: false}
+            plan: &62 {order: [A, B], pauses: [*33], swaps_workers: false}
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 1595b8c6b4234bce9db\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1595b8c6b4234bce9db35832b884878f", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item e4acb4ebcc624192a46\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'e4acb4ebcc624192a4657bba96dfedda', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *22
             - *23
             - *24
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 212636410a20429ea3a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "212636410a20429ea3aa038a79419390", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 0e7867ca242d437c8d3\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "0e7867ca242d437c8d31d874b39bee13", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
             - *25
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 1595b8c6b4234bce9db\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "1595b8c6b4234bce9db35832b884878f"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Ended: B}, {Answered: 3}, {Answered: 5}, {Answered: 6}, {Ended: A}]
-            trace:
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item e4acb4ebcc624192a46\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'e4acb4ebcc624192a4657bba96dfedda'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            events: &72 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Ended: B}, {Answered: 3}, {Answered: 5}, {Answered: 6}, {Ended: A}]
+            trace: &73
             - *34
             - *35
             - *36
-            - &61 [&41 {id: *7, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - &62 [&42 {id: *33, position: 0, pauses_before: 1, is_uncontended: true}, 3]
+            - &63 [&41 {id: *7, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - &64 [&42 {id: *33, position: 0, pauses_before: 1, is_uncontended: true}, 3]
             - &43 [&51 {id: *15, position: 0, pauses_before: 1, is_uncontended: true}, 5]
             - &44 [&52 {id: *16, position: 0, pauses_before: 1, is_uncontended: true}, 6]
             reached: 1
@@ -161,7 +161,7 @@ Checked:
             endings: &46 {A: *18, B: {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
             logs: {}
             state:
-              clock: {start: 1798793608.985818, length: 0.46207714080810547}
+              clock: {start: 1798831684.1461818, length: 0.39435386657714844}
               changes: [{table: *19, row: ["5", "1"], count: 1}]
               calls: []
               violation: null
@@ -187,6 +187,7 @@ Checked:
           holder: A
           keys: [[0, !bytes 'shop:item']]
           are_known: false
+          denied: [0]
           runs:
           - trial: {plan: *21, conditions: &39 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false}, is_replay: false}
             run:
@@ -194,17 +195,17 @@ Checked:
                 plan: *21
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item e22601af1763468abec\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'e22601af1763468abeccfa3a7e332d7a', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 144341eda4fb4bcaaeb\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "144341eda4fb4bcaaeb5d7b71855766f", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *22
                 - *23
                 - *24
                 - *25
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item e22601af1763468abec\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'e22601af1763468abeccfa3a7e332d7a'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 753105ecb24f455cabb\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "753105ecb24f455cabb7e38417a9c753", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 144341eda4fb4bcaaeb\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "144341eda4fb4bcaaeb5d7b71855766f"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 4b5649f3ff1643f496e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "4b5649f3ff1643f496e2bcafadb6e7ea", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *26
                 - *27
                 - *28
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 753105ecb24f455cabb\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "753105ecb24f455cabb7e38417a9c753"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 4b5649f3ff1643f496e\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "4b5649f3ff1643f496e2bcafadb6e7ea"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: *29
                 trace: *30
                 reached: 0
@@ -212,7 +213,7 @@ Checked:
                 endings: *32
                 logs: {}
                 state:
-                  clock: {start: 1798793611.6529303, length: 0.4916067123413086}
+                  clock: {start: 1798831686.5245662, length: 0.6864252090454102}
                   changes: [{table: *19, row: ["10", "1"], count: 1}]
                   calls: []
                   violation: null
@@ -223,7 +224,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *39
-                  states: [[[Absent], [{Expiring: 2996}]], [[{Expiring: 9946}], [{Expiring: 9945}]], [[{Expiring: 9938}], [{Expiring: 9931}]], [[{Expiring: 9917}], [{Expiring: 9905}]], [[{Expiring: 9899}], [{Expiring: 9864}]], [[{Expiring: 9833}], [Absent]], [[Absent], [{Expiring: 2989}]], [[{Expiring: 9958}], [{Expiring: 9957}]], [[{Expiring: 9952}], [{Expiring: 9950}]], [[{Expiring: 9949}], [{Expiring: 9948}]], [[{Expiring: 9940}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2981}]], [[{Expiring: 9877}], [{Expiring: 9864}]], [[{Expiring: 9859}], [{Expiring: 9848}]], [[{Expiring: 9844}], [{Expiring: 9824}]], [[{Expiring: 9822}], [{Expiring: 9816}]], [[{Expiring: 9788}], [Absent]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9894}], [{Expiring: 9891}]], [[{Expiring: 9890}], [{Expiring: 9888}]], [[{Expiring: 9868}], [{Expiring: 9863}]], [[{Expiring: 9852}], [Absent]]]
             has_references: false
           - trial: {plan: &40 {order: [A, B], pauses: [*13], swaps_workers: false}, conditions: *39, is_replay: false}
             run:
@@ -231,13 +232,13 @@ Checked:
                 plan: *40
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item d25cb7502bb244f29af\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd25cb7502bb244f29afccd4074cc7b9f', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item ede713e577134ecf914\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ede713e577134ecf91402e315b5378c7', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *22
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 196a0e2fa2ff4a65902\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "196a0e2fa2ff4a659028b56d4ce4a477", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 3f0d6eb878ed4886bee\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "3f0d6eb878ed4886beeb33076a5a1050", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *23
                 - *24
                 - *25
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item d25cb7502bb244f29af\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'd25cb7502bb244f29afccd4074cc7b9f'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item ede713e577134ecf914\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'ede713e577134ecf91402e315b5378c7'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Ended: B}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}]
                 trace:
                 - *34
@@ -252,7 +253,7 @@ Checked:
                 endings: *46
                 logs: {}
                 state:
-                  clock: {start: 1798793612.2238872, length: 0.4481194019317627}
+                  clock: {start: 1798831687.2605999, length: 0.2570183277130127}
                   changes: [{table: *19, row: ["11", "1"], count: 1}]
                   calls: []
                   violation: null
@@ -263,7 +264,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *39
-                  states: [[[Absent], [{Expiring: 2998}]], [[{Expiring: 9826}], [{Expiring: 9823}]], [[{Expiring: 9785}], [{Expiring: 9781}]], [[{Expiring: 9774}], [{Expiring: 9761}]], [[{Expiring: 9748}], [{Expiring: 9733}]], [[{Expiring: 9727}], [{Expiring: 9715}]], [[{Expiring: 9690}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9911}], [{Expiring: 9910}]], [[{Expiring: 9899}], [{Expiring: 9898}]], [[{Expiring: 9897}], [{Expiring: 9896}]], [[{Expiring: 9891}], [{Expiring: 9884}]], [[{Expiring: 9883}], [{Expiring: 9882}]], [[{Expiring: 9866}], [Absent]]]
             has_references: false
           - trial: {plan: *40, conditions: &56 {keys: [[0, !bytes 'shop:item']], expiring: [0], is_real_time: false}, is_replay: false}
             run:
@@ -271,22 +272,22 @@ Checked:
                 plan: *40
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item c581b738f5a74b918e7\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c581b738f5a74b918e7101516fceb1e0', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 8d83e563bd5440279fc\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8d83e563bd5440279fc425ced4f640ee", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *22
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 8e9b84eaf2b249b0816\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8e9b84eaf2b249b0816bd3816b944e17", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item c3055a2c4dcc411ebb5\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c3055a2c4dcc411ebb5e3a95ac24890e', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *26
                 - {slot: B, statement: {Sql: [[SELECT 1 FROM orders, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *3, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - {slot: B, statement: *4, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *28
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 8e9b84eaf2b249b0816\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "8e9b84eaf2b249b0816bd3816b944e17"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c3055a2c4dcc411ebb5\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c3055a2c4dcc411ebb5e3a95ac24890e'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - {slot: A, statement: {Sql: [[SELECT 1 FROM orders, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *6, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *25
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c581b738f5a74b918e7\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c581b738f5a74b918e7101516fceb1e0'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 8d83e563bd5440279fc\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "8d83e563bd5440279fc425ced4f640ee"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Paused: 1}, {LockExpired: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}, {Answered: 1}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Ended: A}]
                 trace:
                 - *34
                 - *47
-                - [&59 {id: *8, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+                - [&61 {id: *8, position: 1, pauses_before: 1, is_uncontended: false}, 3]
                 - [{id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 4]
                 - [{id: *48, position: 1, pauses_before: 1, is_uncontended: false}, 5]
                 - [{id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 6]
@@ -300,7 +301,7 @@ Checked:
                 endings: *55
                 logs: {}
                 state:
-                  clock: {start: 1798793612.7161763, length: 0.4456043243408203}
+                  clock: {start: 1798831687.5671859, length: 0.6325831413269043}
                   changes: [{table: *19, row: ["12", "1"], count: 1}]
                   calls: []
                   violation: null
@@ -311,165 +312,32 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *56
-                  states: [[[Absent], [{Expiring: 2998}]], [[Absent], [{Expiring: 2998}]], [[{Expiring: 9952}], [{Expiring: 9949}]], [[{Expiring: 9947}], [{Expiring: 9934}]], [[{Expiring: 9930}], [{Expiring: 9916}]], [[{Expiring: 9912}], [{Expiring: 9910}]], [[{Expiring: 9902}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 3000}]], [[Absent], [{Expiring: 2999}]], [[{Expiring: 9852}], [{Expiring: 9845}]], [[{Expiring: 9841}], [{Expiring: 9838}]], [[{Expiring: 9829}], [{Expiring: 9819}]], [[{Expiring: 9803}], [{Expiring: 9800}]], [[{Expiring: 9795}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
-          - trial: {plan: &57 {order: [A, B], pauses: [*15], swaps_workers: false}, conditions: *56, is_replay: false}
+          - trial: {plan: &57 {order: [A, B], pauses: [*16, *8], swaps_workers: false}, conditions: *56, is_replay: false}
             run:
               Ok:
                 plan: *57
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 75a227e221364ef7b0d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "75a227e221364ef7b0d481b72d656339", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 4cb80a7c62b341bdadd\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "4cb80a7c62b341bdadd1ecc07975f765", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *22
                 - *23
                 - *24
                 - *25
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 3fa422d9fb8c4d7d9c1\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "3fa422d9fb8c4d7d9c121b95cbfe6be0", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *26
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 75a227e221364ef7b0d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "75a227e221364ef7b0d481b72d656339"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - *27
-                - *28
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 3fa422d9fb8c4d7d9c1\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "3fa422d9fb8c4d7d9c121b95cbfe6be0"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {LockExpired: A}, {Answered: 5}, {Waited: 6}, {Answered: 4}, {Answered: 6}, {Answered: 7}, {Ended: A}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Ended: B}]
-                trace:
-                - *34
-                - *35
-                - *36
-                - *58
-                - [*41, 5]
-                - [*59, 6]
-                - [*51, 4]
-                - &63 [{id: *16, position: 0, pauses_before: 1, is_uncontended: false}, 7]
-                - &64 [{id: *9, position: 1, pauses_before: 1, is_uncontended: true}, 8]
-                - &65 [{id: *10, position: 1, pauses_before: 1, is_uncontended: true}, 9]
-                - &66 [{id: *11, position: 1, pauses_before: 1, is_uncontended: true}, 10]
-                reached: 1
-                exchanges: *31
-                endings: *32
-                logs: {}
-                state:
-                  clock: {start: 1798793613.2277892, length: 0.9679982662200928}
-                  changes: [{table: *19, row: ["13", "1"], count: 1}]
-                  calls: []
-                  violation: null
-                  keys: []
-                  expired_keys: []
-                  ports: *20
-                  delay_queues: []
-                  has_unread_keys: false
-                lock_watch:
-                  conditions: *56
-                  states: [[[Absent], [{Expiring: 2991}]], [[{Expiring: 9910}], [{Expiring: 9894}]], [[{Expiring: 9886}], [{Expiring: 9865}]], [[{Expiring: 9852}], [{Expiring: 9840}]], [[Absent], [{Expiring: 2981}]], [[{Expiring: 9865}], [{Expiring: 9835}]], [[{Expiring: 9769}], [{Expiring: 9739}]], [[{Expiring: 9709}], [{Expiring: 9670}]], [[{Expiring: 9633}], [{Expiring: 9623}]], [[{Expiring: 9613}], [{Expiring: 9611}]], [[{Expiring: 9594}], [Absent]]]
-            has_references: false
-          - trial: {plan: *60, conditions: *56, is_replay: false}
-            run:
-              Ok:
-                plan: *60
-                fault: null
-                steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 2989af24dbd34f49a1e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "2989af24dbd34f49a1ec3dfca4346fa6", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *22
-                - *23
-                - *24
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item c9fcbbe9f1fc442e86a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c9fcbbe9f1fc442e86a79bcf1e06ca9c', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *26
-                - *25
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 2989af24dbd34f49a1e\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "2989af24dbd34f49a1ec3dfca4346fa6"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - *27
-                - *28
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c9fcbbe9f1fc442e86a\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c9fcbbe9f1fc442e86a79bcf1e06ca9c'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: &68 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 6}, {Answered: 5}, {Answered: 7}, {Ended: A}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Ended: B}]
-                trace: &69
-                - *34
-                - *35
-                - *36
-                - *61
-                - [*59, 5]
-                - *62
-                - [*51, 6]
-                - *63
-                - *64
-                - *65
-                - *66
-                reached: 1
-                exchanges: *31
-                endings: *32
-                logs: {}
-                state:
-                  clock: {start: 1798793614.2698154, length: 0.9941573143005371}
-                  changes: [{table: *19, row: ["14", "1"], count: 1}]
-                  calls: []
-                  violation: null
-                  keys: []
-                  expired_keys: []
-                  ports: *20
-                  delay_queues: []
-                  has_unread_keys: false
-                lock_watch:
-                  conditions: *56
-                  states: [[[Absent], [{Expiring: 2994}]], [[{Expiring: 9881}], [{Expiring: 9862}]], [[{Expiring: 9851}], [{Expiring: 9847}]], [[Absent], [{Expiring: 2968}]], [[{Expiring: 9884}], [{Expiring: 9851}]], [[{Expiring: 9824}], [{Expiring: 9799}]], [[{Expiring: 9760}], [{Expiring: 9728}]], [[{Expiring: 9700}], [{Expiring: 9660}]], [[{Expiring: 9585}], [{Expiring: 9553}]], [[{Expiring: 9544}], [{Expiring: 9543}]], [[{Expiring: 9528}], [Absent]]]
-            has_references: false
-          - trial: {plan: &67 {order: [A, B], pauses: [*33, *48], swaps_workers: false}, conditions: *56, is_replay: false}
-            run:
-              Ok:
-                plan: *67
-                fault: null
-                steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 0eec58e646ed455a8dd\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "0eec58e646ed455a8dd3800e69d5e3ea", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *22
-                - *23
-                - *24
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 71fd166231b5411b805\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "71fd166231b5411b80508da0c63f3b72", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *26
-                - *25
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 0eec58e646ed455a8dd\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "0eec58e646ed455a8dd3800e69d5e3ea"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - *27
-                - *28
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 71fd166231b5411b805\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "71fd166231b5411b80508da0c63f3b72"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: *68
-                trace: *69
-                reached: 1
-                exchanges: *31
-                endings: *32
-                logs: {}
-                state:
-                  clock: {start: 1798793615.328205, length: 0.6384396553039551}
-                  changes: [{table: *19, row: ["15", "1"], count: 1}]
-                  calls: []
-                  violation: null
-                  keys: []
-                  expired_keys: []
-                  ports: *20
-                  delay_queues: []
-                  has_unread_keys: false
-                lock_watch:
-                  conditions: *56
-                  states: [[[Absent], [{Expiring: 2998}]], [[{Expiring: 9939}], [{Expiring: 9916}]], [[{Expiring: 9912}], [{Expiring: 9900}]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9900}], [{Expiring: 9893}]], [[{Expiring: 9862}], [{Expiring: 9832}]], [[{Expiring: 9794}], [{Expiring: 9786}]], [[{Expiring: 9783}], [{Expiring: 9782}]], [[{Expiring: 9747}], [{Expiring: 9734}]], [[{Expiring: 9727}], [{Expiring: 9717}]], [[{Expiring: 9711}], [Absent]]]
-            has_references: false
-          - trial: {plan: &70 {order: [A, B], pauses: [*16, *8], swaps_workers: false}, conditions: *56, is_replay: false}
-            run:
-              Ok:
-                plan: *70
-                fault: null
-                steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 1ba7f0d911bb47329d1\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1ba7f0d911bb47329d1e794be9327972", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *22
-                - *23
-                - *24
-                - *25
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 1ba7f0d911bb47329d1\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "1ba7f0d911bb47329d1e794be9327972"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item bfcd50c6950b4969a59\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'bfcd50c6950b4969a598530892392f3a', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 4cb80a7c62b341bdadd\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "4cb80a7c62b341bdadd1ecc07975f765"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 5068721074e247d8a7e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "5068721074e247d8a7efb45c8a2aae67", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *26
                 - *27
                 - *28
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item bfcd50c6950b4969a59\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'bfcd50c6950b4969a598530892392f3a'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 5068721074e247d8a7e\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "5068721074e247d8a7efb45c8a2aae67"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {LockExpired: A}, {Answered: 6}, {Paused: 7}, {Answered: 5}, {Ended: A}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Ended: B}]
                 trace:
                 - *34
                 - *35
                 - *36
                 - *58
-                - *71
+                - *59
                 - [*41, 6]
                 - [{id: *16, position: 0, pauses_before: 2, is_uncontended: false}, 5]
                 - [{id: *8, position: 1, pauses_before: 2, is_uncontended: true}, 7]
@@ -481,7 +349,140 @@ Checked:
                 endings: *32
                 logs: {}
                 state:
-                  clock: {start: 1798793616.1150906, length: 0.6516280174255371}
+                  clock: {start: 1798831688.2580993, length: 0.5938553810119629}
+                  changes: [{table: *19, row: ["13", "1"], count: 1}]
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *20
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *56
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9874}], [{Expiring: 9871}]], [[{Expiring: 9869}], [{Expiring: 9863}]], [[{Expiring: 9860}], [{Expiring: 9837}]], [[{Expiring: 9833}], [{Expiring: 9803}]], [[Absent], [{Expiring: 2991}]], [[{Expiring: 9917}], [{Expiring: 9900}]], [[{Expiring: 9878}], [{Expiring: 9870}]], [[{Expiring: 9864}], [{Expiring: 9858}]], [[{Expiring: 9847}], [{Expiring: 9822}]], [[{Expiring: 9810}], [Absent]]]
+            has_references: false
+          - trial: {plan: &60 {order: [A, B], pauses: [*15], swaps_workers: false}, conditions: *56, is_replay: false}
+            run:
+              Ok:
+                plan: *60
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 29489d5543c64120921\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "29489d5543c64120921ce14120d0b36e", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *22
+                - *23
+                - *24
+                - *25
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item b66e7c9fb08949afadd\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'b66e7c9fb08949afadd8de8360db354d', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *26
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 29489d5543c64120921\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "29489d5543c64120921ce14120d0b36e"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *27
+                - *28
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item b66e7c9fb08949afadd\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'b66e7c9fb08949afadd8de8360db354d'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {LockExpired: A}, {Answered: 5}, {Waited: 6}, {Answered: 4}, {Answered: 6}, {Answered: 7}, {Ended: A}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Ended: B}]
+                trace:
+                - *34
+                - *35
+                - *36
+                - *58
+                - [*41, 5]
+                - [*61, 6]
+                - [*51, 4]
+                - &65 [{id: *16, position: 0, pauses_before: 1, is_uncontended: false}, 7]
+                - &66 [{id: *9, position: 1, pauses_before: 1, is_uncontended: true}, 8]
+                - &67 [{id: *10, position: 1, pauses_before: 1, is_uncontended: true}, 9]
+                - &68 [{id: *11, position: 1, pauses_before: 1, is_uncontended: true}, 10]
+                reached: 1
+                exchanges: *31
+                endings: *32
+                logs: {}
+                state:
+                  clock: {start: 1798831688.9163191, length: 0.6086204051971436}
+                  changes: [{table: *19, row: ["14", "1"], count: 1}]
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *20
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *56
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9888}], [{Expiring: 9885}]], [[{Expiring: 9884}], [{Expiring: 9858}]], [[{Expiring: 9844}], [{Expiring: 9839}]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9897}], [{Expiring: 9885}]], [[{Expiring: 9870}], [{Expiring: 9864}]], [[{Expiring: 9847}], [{Expiring: 9815}]], [[{Expiring: 9779}], [{Expiring: 9771}]], [[{Expiring: 9763}], [{Expiring: 9758}]], [[{Expiring: 9751}], [Absent]]]
+            has_references: false
+          - trial: {plan: *62, conditions: *56, is_replay: false}
+            run:
+              Ok:
+                plan: *62
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 9044f66d27b94328b80\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "9044f66d27b94328b8042dd970afc8ed", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *22
+                - *23
+                - *24
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 7b4f3079a28f43f5a10\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "7b4f3079a28f43f5a10f7fc13d6e3118", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *26
+                - *25
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 9044f66d27b94328b80\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "9044f66d27b94328b8042dd970afc8ed"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *27
+                - *28
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 7b4f3079a28f43f5a10\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "7b4f3079a28f43f5a10f7fc13d6e3118"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: &70 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 6}, {Answered: 5}, {Answered: 7}, {Ended: A}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Ended: B}]
+                trace: &71
+                - *34
+                - *35
+                - *36
+                - *63
+                - [*61, 5]
+                - *64
+                - [*51, 6]
+                - *65
+                - *66
+                - *67
+                - *68
+                reached: 1
+                exchanges: *31
+                endings: *32
+                logs: {}
+                state:
+                  clock: {start: 1798831689.6317868, length: 0.655381441116333}
+                  changes: [{table: *19, row: ["15", "1"], count: 1}]
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *20
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *56
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9959}], [{Expiring: 9951}]], [[{Expiring: 9947}], [{Expiring: 9937}]], [[Absent], [{Expiring: 2999}]], [[{Expiring: 9936}], [{Expiring: 9925}]], [[{Expiring: 9908}], [{Expiring: 9876}]], [[{Expiring: 9838}], [{Expiring: 9827}]], [[{Expiring: 9812}], [{Expiring: 9771}]], [[{Expiring: 9709}], [{Expiring: 9689}]], [[{Expiring: 9676}], [{Expiring: 9666}]], [[{Expiring: 9650}], [Absent]]]
+            has_references: false
+          - trial: {plan: &69 {order: [A, B], pauses: [*33, *48], swaps_workers: false}, conditions: *56, is_replay: false}
+            run:
+              Ok:
+                plan: *69
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item e3574aca63324541807\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'e3574aca63324541807e89b82bd84446', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *22
+                - *23
+                - *24
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item a2397fd067874b518bb\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a2397fd067874b518bb0ccdff9bb2ada', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *26
+                - *25
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item e3574aca63324541807\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'e3574aca63324541807e89b82bd84446'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *27
+                - *28
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item a2397fd067874b518bb\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'a2397fd067874b518bb0ccdff9bb2ada'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *70
+                trace: *71
+                reached: 1
+                exchanges: *31
+                endings: *32
+                logs: {}
+                state:
+                  clock: {start: 1798831690.3773289, length: 0.7130944728851318}
                   changes: [{table: *19, row: ["16", "1"], count: 1}]
                   calls: []
                   violation: null
@@ -492,7 +493,117 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *56
-                  states: [[[Absent], [{Expiring: 2970}]], [[{Expiring: 9964}], [{Expiring: 9959}]], [[{Expiring: 9955}], [{Expiring: 9949}]], [[{Expiring: 9945}], [{Expiring: 9932}]], [[{Expiring: 9917}], [{Expiring: 9915}]], [[Absent], [{Expiring: 2994}]], [[{Expiring: 9876}], [{Expiring: 9859}]], [[{Expiring: 9812}], [{Expiring: 9804}]], [[{Expiring: 9769}], [{Expiring: 9741}]], [[{Expiring: 9710}], [{Expiring: 9705}]], [[{Expiring: 9678}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2978}]], [[{Expiring: 9918}], [{Expiring: 9914}]], [[{Expiring: 9912}], [{Expiring: 9909}]], [[Absent], [{Expiring: 2997}]], [[{Expiring: 9908}], [{Expiring: 9896}]], [[{Expiring: 9870}], [{Expiring: 9841}]], [[{Expiring: 9820}], [{Expiring: 9804}]], [[{Expiring: 9792}], [{Expiring: 9761}]], [[{Expiring: 9728}], [{Expiring: 9716}]], [[{Expiring: 9701}], [{Expiring: 9698}]], [[{Expiring: 9683}], [Absent]]]
+            has_references: false
+          - trial: {plan: *62, conditions: &74 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Timeout}}, is_replay: false}
+            run:
+              Ok:
+                plan: *62
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 7cec2235a0954314897\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "7cec2235a095431489746c22be45fc2a", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *22
+                - *23
+                - *24
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item d455546d46c8481a91a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd455546d46c8481a91aea2c8c0b53c0b', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *25
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 7cec2235a0954314897\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "7cec2235a095431489746c22be45fc2a"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *72
+                trace: *73
+                reached: 1
+                exchanges: *45
+                endings: *46
+                logs: {}
+                state:
+                  clock: {start: 1798831691.2838416, length: 0.5151541233062744}
+                  changes: [{table: *19, row: ["17", "1"], count: 1}]
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *20
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *74
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9910}], [{Expiring: 9891}]], [[{Expiring: 9883}], [{Expiring: 9878}]], [[{Expiring: 15981}], [{Expiring: 15977}]], [[{Expiring: 15913}], [{Expiring: 15890}]], [[{Expiring: 15874}], [{Expiring: 15873}]], [[{Expiring: 15854}], [Absent]]]
+            has_references: false
+          - trial: {plan: *62, conditions: &75 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Error}}, is_replay: false}
+            run:
+              Ok:
+                plan: *62
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item c0873aa485a14a91874\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c0873aa485a14a91874938e718fcaed4', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *22
+                - *23
+                - *24
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 36e910268adb4eb6bdc\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "36e910268adb4eb6bdc87cec59f57474", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Error: {message: locklab_source_probe, conflict: null}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: Reject, overlaps_job: false, follows_response: false}
+                - *25
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c0873aa485a14a91874\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c0873aa485a14a91874938e718fcaed4'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *72
+                trace: *73
+                reached: 1
+                exchanges: &76
+                - *37
+                - slot: B
+                  request: POST /missing_row_advisory
+                  status: 500
+                  location: null
+                  is_dropped: false
+                  is_graphql: false
+                  sets_cookie: false
+                  body: !bytes "<!doctype html>\n<html lang=en>\n<title>500 Internal Server Error</title>\n<h1>Internal Server Error</h1>\n<p>The server encountered an internal error and was unable to complete your request. Either the server is overloaded or there is an error in the application.</p>\n"
+                endings: &77 {A: *18, B: {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 500\n"}}
+                logs:
+                  B: "[2027-01-01 19:28:12,209] ERROR in app: Exception on /missing_row_advisory [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 155, in view\n    with lock():\n  File \"/usr/lib/python3.11/contextlib.py\", line 137, in __enter__\n    return next(self.gen)\n           ^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 86, in lease\n    token = acquire(ttl)\n            ^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 76, in acquire\n    require(store.set(KEY, token, nx=True, ex=ttl))\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1437, in read_response\n    raise response\nredis.exceptions.ResponseError: REJECTED locklab_source_probe\n127.0.0.1 - - [01/Jan/2027 19:28:12] \"\e[35m\e[1mPOST /missing_row_advisory HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798831691.8786888, length: 0.6813149452209473}
+                  changes: [{table: *19, row: ["18", "1"], count: 1}]
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *20
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *75
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9880}], [{Expiring: 9876}]], [[{Expiring: 9870}], [{Expiring: 9860}]], [[{Expiring: 15987}], [{Expiring: 15983}]], [[{Expiring: 15923}], [{Expiring: 15895}]], [[{Expiring: 15883}], [{Expiring: 15882}]], [[{Expiring: 15867}], [Absent]]]
+            has_references: false
+          - trial: {plan: *62, conditions: &78 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Disconnect}}, is_replay: false}
+            run:
+              Ok:
+                plan: *62
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 7664694ed7be442dabb\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "7664694ed7be442dabb4dc1b37b9a327", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *22
+                - *23
+                - *24
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item ed4a40bea9474b59a5c\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ed4a40bea9474b59a5c018634136518e', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
+                - *25
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 7664694ed7be442dabb\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "7664694ed7be442dabb4dc1b37b9a327"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *72
+                trace: *73
+                reached: 1
+                exchanges: *76
+                endings: *77
+                logs:
+                  B: "[2027-01-01 19:28:13,050] ERROR in app: Exception on /missing_row_advisory [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 155, in view\n    with lock():\n  File \"/usr/lib/python3.11/contextlib.py\", line 137, in __enter__\n    return next(self.gen)\n           ^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 86, in lease\n    token = acquire(ttl)\n            ^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 76, in acquire\n    require(store.set(KEY, token, nx=True, ex=ttl))\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 132, in call_with_retry\n    raise error\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1407, in read_response\n    response = self._parser.read_response(\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 238, in read_response\n    self.read_from_socket(timeout=timeout)\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 194, in read_from_socket\n    raise ConnectionError(SERVER_CLOSED_CONNECTION_ERROR)\nredis.exceptions.ConnectionError: Connection closed by server.\n127.0.0.1 - - [01/Jan/2027 19:28:13] \"\e[35m\e[1mPOST /missing_row_advisory HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798831692.6379263, length: 0.6943576335906982}
+                  changes: [{table: *19, row: ["19", "1"], count: 1}]
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *20
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *78
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9864}], [{Expiring: 9862}]], [[{Expiring: 9848}], [{Expiring: 9840}]], [[{Expiring: 15987}], [{Expiring: 15984}]], [[{Expiring: 15928}], [{Expiring: 15912}]], [[{Expiring: 15904}], [{Expiring: 15901}]], [[{Expiring: 15886}], [Absent]]]
             has_references: false
         sources:
           "0":

@@ -24,20 +24,20 @@ Checked:
       - plan: &21 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item b758d370071e4417b14\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'b758d370071e4417b14b309669f2e71e', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 3b2a4cdcd5004274811\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "3b2a4cdcd50042748119c25aaad8fd93", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &22 {slot: A, statement: &2 {Sql: [[SELECT stock FROM items WHERE id = $1, ["1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &5 {Rows: {columns: [stock], first: ["1"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &23 {slot: A, statement: &6 {Sql: [[INSERT INTO orders (item) VALUES ($1), ["1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &24 {slot: A, statement: &7 {Sql: [[UPDATE items SET stock = stock - 1 WHERE id = 1 AND stock > 0, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item b758d370071e4417b14\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'b758d370071e4417b14b309669f2e71e'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 3a732ddf0eef4569ad5\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "3a732ddf0eef4569ad5e2a9aee8da79b", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 3b2a4cdcd5004274811\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "3b2a4cdcd50042748119c25aaad8fd93"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 9fbd58eb60124785979\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "9fbd58eb60124785979132feccd93dd1", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &25 {slot: B, statement: *2, preamble: [], session: {Sql: 4}, stage: Delivered, reply: &8 {Rows: {columns: [stock], first: ["0"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 3a732ddf0eef4569ad5\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "3a732ddf0eef4569ad5e2a9aee8da79b"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 9fbd58eb60124785979\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "9fbd58eb60124785979132feccd93dd1"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: &26 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}]
         trace: &27
         - &31 [{id: &12 {actor: A, label: 2982580327, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
         - &32 [{id: &13 {actor: A, label: 3463327077, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
         - &33 [{id: &52 {actor: A, label: 2716631783, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - &89 [{id: &30 {actor: A, label: 1729283829, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - &70 [{id: &30 {actor: A, label: 1729283829, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
         - [{id: &14 {actor: A, label: 3734284756, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
         - [{id: &9 {actor: B, label: 2982580327, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         - [{id: &10 {actor: B, label: 3463327077, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
@@ -47,7 +47,7 @@ Checked:
         endings: &29 {A: &16 {has_succeeded: true, exit: {Code: 0}, stdout: sold, stderr: ""}, B: &15 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
         logs: {}
         state:
-          clock: {start: 1798793550.1641905, length: 0.49681854248046875}
+          clock: {start: 1798831629.2771804, length: 0.46438097953796387}
           changes:
           - &17
             table: &3 {name: items, columns: [&4 {name: id, is_key: true, data_type: "", is_generated: false}, {name: stock, is_key: false, data_type: "", is_generated: false}, {name: fence, is_key: false, data_type: "", is_generated: false}], quoted: public.items, is_view: false}
@@ -62,20 +62,20 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &20 [14657, 19773, 23048, 25388, 32943, 33811, 33833, 33905, 34495, 35659, 37105, 37201, 38073, 39125, 39995, 40035, 40129, 40147, 40669, 41469, 43027, 45153]
+          ports: &20 [18405, 21585, 27970, 28913, 33367, 34935, 35085, 36021, 36877, 38047, 38089, 38707, 39367, 40021, 41519, 41919, 42595, 43405, 43825, 44687, 45627, 46035]
           delay_queues: []
           has_unread_keys: false
       - plan: &35 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 8bb86b6e6db14e3d849\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8bb86b6e6db14e3d849ada635fa96d1e", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 36f7ed07b5ef4c4881b\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "36f7ed07b5ef4c4881b56120f04a7fb2", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &36 {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &37 {slot: B, statement: *6, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &38 {slot: B, statement: *7, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 8bb86b6e6db14e3d849\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "8bb86b6e6db14e3d849ada635fa96d1e"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 0d6eb879b0c848c795f\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "0d6eb879b0c848c795f01cc1bab3e36f", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 36f7ed07b5ef4c4881b\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "36f7ed07b5ef4c4881b56120f04a7fb2"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 61f24def275945f19e4\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "61f24def275945f19e4867b9ee9cf4fb", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &39 {slot: A, statement: *2, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *8, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 0d6eb879b0c848c795f\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "0d6eb879b0c848c795f01cc1bab3e36f"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 61f24def275945f19e4\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "61f24def275945f19e4867b9ee9cf4fb"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: &40 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}]
         trace: &41
         - [{id: *9, position: 0, pauses_before: 0, is_uncontended: false}, 0]
@@ -87,11 +87,11 @@ Checked:
         - [{id: *13, position: 1, pauses_before: 0, is_uncontended: true}, 6]
         - [{id: *14, position: 1, pauses_before: 0, is_uncontended: true}, 7]
         reached: 0
-        exchanges: &42 [&46 {slot: B, request: POST /order_before_guard, status: 201, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'sold'}, &78 {slot: A, request: POST /order_before_guard, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>409 Conflict</title>\n<h1>Conflict</h1>\n<p>A conflict happened while processing the request. The resource might have been modified while the request was being processed.</p>\n"}]
+        exchanges: &42 [&46 {slot: B, request: POST /order_before_guard, status: 201, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'sold'}, &67 {slot: A, request: POST /order_before_guard, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>409 Conflict</title>\n<h1>Conflict</h1>\n<p>A conflict happened while processing the request. The resource might have been modified while the request was being processed.</p>\n"}]
         endings: &43 {A: *15, B: *16}
         logs: {}
         state:
-          clock: {start: 1798793550.7322085, length: 0.4913907051086426}
+          clock: {start: 1798831629.8228314, length: 0.44284510612487793}
           changes:
           - *17
           - *18
@@ -106,14 +106,14 @@ Checked:
       - plan: *21
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item c39b4f4b0b22457181e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c39b4f4b0b22457181ed9816a8edc0ad', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 5d32191eb7d247ee9aa\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "5d32191eb7d247ee9aacb45bdcfe5ae6", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *22
         - *23
         - *24
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c39b4f4b0b22457181e\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c39b4f4b0b22457181ed9816a8edc0ad'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 89e7c8d1592e43849bc\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "89e7c8d1592e43849bc2c7c5a14eddbb", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 5d32191eb7d247ee9aa\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "5d32191eb7d247ee9aacb45bdcfe5ae6"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item ed2a89f6524b4e4e85d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ed2a89f6524b4e4e85dd9ff0ad3731eb', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *25
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 89e7c8d1592e43849bc\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "89e7c8d1592e43849bc2c7c5a14eddbb"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item ed2a89f6524b4e4e85d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'ed2a89f6524b4e4e85dd9ff0ad3731eb'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: *26
         trace: *27
         reached: 0
@@ -121,7 +121,7 @@ Checked:
         endings: *29
         logs: {}
         state:
-          clock: {start: 1798793551.3441095, length: 0.5184659957885742}
+          clock: {start: 1798831630.3429232, length: 0.5028035640716553}
           changes:
           - *17
           - *18
@@ -137,29 +137,29 @@ Checked:
       entries:
       - Schedule:
           run:
-            plan: &68 {order: [A, B], pauses: [*30], swaps_workers: false}
+            plan: &71 {order: [A, B], pauses: [*30], swaps_workers: false}
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 60e6af87fdae4a96b89\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "60e6af87fdae4a96b8924e5fe4674a98", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 5512543025354af08b8\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "5512543025354af08b871cbc7ca9a6ef", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *22
             - *23
             - *24
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item c82a901aff464fd985d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c82a901aff464fd985dd696c006e9133', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 60e6af87fdae4a96b89\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "60e6af87fdae4a96b8924e5fe4674a98"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item fbac479ff6d94bf495d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'fbac479ff6d94bf495dbce2dc2dbd321', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 5512543025354af08b8\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "5512543025354af08b871cbc7ca9a6ef"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Ended: B}, {Answered: 3}, {Answered: 5}, {Ended: A}]
             trace:
             - *31
             - *32
             - *33
-            - &72 [&61 {id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - &77 [&62 {id: *30, position: 0, pauses_before: 1, is_uncontended: true}, 3]
+            - &75 [&61 {id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - &80 [&62 {id: *30, position: 0, pauses_before: 1, is_uncontended: true}, 3]
             - &63 [&66 {id: *14, position: 0, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
             exchanges: *28
             endings: *29
             logs: {}
             state:
-              clock: {start: 1798793551.951409, length: 0.27133727073669434}
+              clock: {start: 1798831630.9321094, length: 0.3566443920135498}
               changes:
               - *17
               - *18
@@ -187,14 +187,14 @@ Checked:
             plan: *35
             fault: null
             steps:
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item c400d748220143feb8d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c400d748220143feb8dbf8ae2bf60666', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 2d25eae2da8f4da797b\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "2d25eae2da8f4da797babca15b23eeb8", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *36
             - *37
             - *38
-            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c400d748220143feb8d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c400d748220143feb8dbf8ae2bf60666'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 17cc81d6bf60478bb83\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "17cc81d6bf60478bb83288db94c12ffe", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 2d25eae2da8f4da797b\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "2d25eae2da8f4da797babca15b23eeb8"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item bada5bebc0864642b92\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'bada5bebc0864642b929c6e89f96785b', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *39
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 17cc81d6bf60478bb83\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "17cc81d6bf60478bb83288db94c12ffe"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item bada5bebc0864642b92\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'bada5bebc0864642b929c6e89f96785b'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             events: *40
             trace: *41
             reached: 0
@@ -202,40 +202,7 @@ Checked:
             endings: *43
             logs: {}
             state:
-              clock: {start: 1798793557.9542377, length: 0.587439775466919}
-              changes:
-              - *17
-              - *18
-              - {table: *19, row: ["15", "1"], count: 1}
-              calls: []
-              violation: null
-              keys: []
-              expired_keys: []
-              ports: *20
-              delay_queues: []
-              has_unread_keys: false
-        - Reference:
-            plan: &47 {order: [B], pauses: [], swaps_workers: false}
-            fault: null
-            steps:
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 1cb46d9d6bef439c937\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1cb46d9d6bef439c937910175583a768", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - *36
-            - *37
-            - *38
-            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 1cb46d9d6bef439c937\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "1cb46d9d6bef439c937910175583a768"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            events: &48 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}]
-            trace: &49
-            - [{id: *9, position: 0, pauses_before: 0, is_uncontended: true}, 0]
-            - [{id: *10, position: 0, pauses_before: 0, is_uncontended: true}, 1]
-            - [{id: *44, position: 0, pauses_before: 0, is_uncontended: true}, 2]
-            - [{id: *45, position: 0, pauses_before: 0, is_uncontended: true}, 3]
-            - [{id: *11, position: 0, pauses_before: 0, is_uncontended: true}, 4]
-            reached: 0
-            exchanges: &50 [*46]
-            endings: &51 {B: *16}
-            logs: {}
-            state:
-              clock: {start: 1798793558.631277, length: 0.31974077224731445}
+              clock: {start: 1798831636.3924637, length: 0.5682203769683838}
               changes:
               - *17
               - *18
@@ -248,22 +215,27 @@ Checked:
               delay_queues: []
               has_unread_keys: false
         - Reference:
-            plan: *47
+            plan: &47 {order: [B], pauses: [], swaps_workers: false}
             fault: null
             steps:
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 6049cdfa4a1b4a0aa7b\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6049cdfa4a1b4a0aa7b7297b8f7949fb", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 37f970bb98a441c5b01\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "37f970bb98a441c5b01e26369c561260", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *36
             - *37
             - *38
-            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 6049cdfa4a1b4a0aa7b\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "6049cdfa4a1b4a0aa7b7297b8f7949fb"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            events: *48
-            trace: *49
+            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 37f970bb98a441c5b01\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "37f970bb98a441c5b01e26369c561260"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            events: &48 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}]
+            trace: &49
+            - [{id: *9, position: 0, pauses_before: 0, is_uncontended: true}, 0]
+            - [{id: *10, position: 0, pauses_before: 0, is_uncontended: true}, 1]
+            - [{id: *44, position: 0, pauses_before: 0, is_uncontended: true}, 2]
+            - [{id: *45, position: 0, pauses_before: 0, is_uncontended: true}, 3]
+            - [{id: *11, position: 0, pauses_before: 0, is_uncontended: true}, 4]
             reached: 0
-            exchanges: *50
-            endings: *51
+            exchanges: &50 [*46]
+            endings: &51 {B: *16}
             logs: {}
             state:
-              clock: {start: 1798793559.0444868, length: 0.2533235549926758}
+              clock: {start: 1798831637.00013, length: 0.18688130378723145}
               changes:
               - *17
               - *18
@@ -276,17 +248,45 @@ Checked:
               delay_queues: []
               has_unread_keys: false
         - Reference:
-            plan: *35
+            plan: *47
             fault: null
             steps:
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 93a04e1fcae449bc808\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "93a04e1fcae449bc80895efb6f37d9f8", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 2a3567676603464a97f\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "2a3567676603464a97f478cd690f777d", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *36
             - *37
             - *38
-            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 93a04e1fcae449bc808\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "93a04e1fcae449bc80895efb6f37d9f8"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 41886a0522e048acad3\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "41886a0522e048acad3d5a8c5b8e1afd", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 2a3567676603464a97f\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "2a3567676603464a97f478cd690f777d"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            events: *48
+            trace: *49
+            reached: 0
+            exchanges: *50
+            endings: *51
+            logs: {}
+            state:
+              clock: {start: 1798831637.262767, length: 0.32424426078796387}
+              changes:
+              - *17
+              - *18
+              - {table: *19, row: ["18", "1"], count: 1}
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *20
+              delay_queues: []
+              has_unread_keys: false
+        - Reference:
+            plan: *35
+            fault: null
+            steps:
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item da277062af79465c833\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'da277062af79465c83392fa21d0d396e', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - *36
+            - *37
+            - *38
+            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item da277062af79465c833\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'da277062af79465c83392fa21d0d396e'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 742ab2b5a6514a6cafb\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "742ab2b5a6514a6cafbc2e96a0058fe7", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *39
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 41886a0522e048acad3\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "41886a0522e048acad3d5a8c5b8e1afd"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 742ab2b5a6514a6cafb\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "742ab2b5a6514a6cafbc2e96a0058fe7"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             events: *40
             trace: *41
             reached: 0
@@ -294,11 +294,11 @@ Checked:
             endings: *43
             logs: {}
             state:
-              clock: {start: 1798793560.37107, length: 0.4360933303833008}
+              clock: {start: 1798831638.3266654, length: 0.312330961227417}
               changes:
               - *17
               - *18
-              - {table: *19, row: ["20", "1"], count: 1}
+              - {table: *19, row: ["21", "1"], count: 1}
               calls: []
               violation: null
               keys: []
@@ -310,11 +310,11 @@ Checked:
             plan: &54 {order: [A], pauses: [], swaps_workers: false}
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item f82d4beee94b4b34a8c\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'f82d4beee94b4b34a8caaa0ea6f67fba', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 800b5bd0dac84c12ba6\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "800b5bd0dac84c12ba653e97cceef9ac", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *22
             - *23
             - *24
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item f82d4beee94b4b34a8c\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'f82d4beee94b4b34a8caaa0ea6f67fba'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 800b5bd0dac84c12ba6\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "800b5bd0dac84c12ba653e97cceef9ac"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             events: &55 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}]
             trace: &56
             - [{id: *12, position: 0, pauses_before: 0, is_uncontended: true}, 0]
@@ -327,35 +327,7 @@ Checked:
             endings: &58 {A: *16}
             logs: {}
             state:
-              clock: {start: 1798793561.9680736, length: 0.24078154563903809}
-              changes:
-              - *17
-              - *18
-              - {table: *19, row: ["23", "1"], count: 1}
-              calls: []
-              violation: null
-              keys: []
-              expired_keys: []
-              ports: *20
-              delay_queues: []
-              has_unread_keys: false
-        - Reference:
-            plan: *54
-            fault: null
-            steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item eda6ae81fb604e2a94c\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'eda6ae81fb604e2a94c388407dbcd0e8', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - *22
-            - *23
-            - *24
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item eda6ae81fb604e2a94c\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'eda6ae81fb604e2a94c388407dbcd0e8'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            events: *55
-            trace: *56
-            reached: 0
-            exchanges: *57
-            endings: *58
-            logs: {}
-            state:
-              clock: {start: 1798793562.3232303, length: 0.29706811904907227}
+              clock: {start: 1798831638.871885, length: 0.18720650672912598}
               changes:
               - *17
               - *18
@@ -368,17 +340,45 @@ Checked:
               delay_queues: []
               has_unread_keys: false
         - Reference:
-            plan: *21
+            plan: *54
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 4fc404f8e2bb4442bfb\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "4fc404f8e2bb4442bfbc99f04c4969c6", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item c0e4a7149cad4e8c93e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c0e4a7149cad4e8c93ec99c391b76c64', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *22
             - *23
             - *24
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 4fc404f8e2bb4442bfb\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "4fc404f8e2bb4442bfbc99f04c4969c6"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item d17fd165e46d4321a3b\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd17fd165e46d4321a3b4759850085429', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c0e4a7149cad4e8c93e\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c0e4a7149cad4e8c93ec99c391b76c64'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            events: *55
+            trace: *56
+            reached: 0
+            exchanges: *57
+            endings: *58
+            logs: {}
+            state:
+              clock: {start: 1798831639.120622, length: 0.12012767791748047}
+              changes:
+              - *17
+              - *18
+              - {table: *19, row: ["25", "1"], count: 1}
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *20
+              delay_queues: []
+              has_unread_keys: false
+        - Reference:
+            plan: *21
+            fault: null
+            steps:
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item ef8ed664bdd448418e9\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ef8ed664bdd448418e9da67deb2251ab', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - *22
+            - *23
+            - *24
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item ef8ed664bdd448418e9\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'ef8ed664bdd448418e9da67deb2251ab'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item f3eddc11afc24c19bbe\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'f3eddc11afc24c19bbe9dced33d6ff56', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *25
-            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item d17fd165e46d4321a3b\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'd17fd165e46d4321a3b4759850085429'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item f3eddc11afc24c19bbe\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'f3eddc11afc24c19bbe9dced33d6ff56'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             events: *26
             trace: *27
             reached: 0
@@ -386,11 +386,11 @@ Checked:
             endings: *29
             logs: {}
             state:
-              clock: {start: 1798793562.7319624, length: 0.5367536544799805}
+              clock: {start: 1798831639.2786984, length: 0.18607020378112793}
               changes:
               - *17
               - *18
-              - {table: *19, row: ["25", "1"], count: 1}
+              - {table: *19, row: ["26", "1"], count: 1}
               calls: []
               violation: null
               keys: []
@@ -403,6 +403,7 @@ Checked:
           holder: A
           keys: [[0, !bytes 'shop:item']]
           are_known: false
+          denied: [0]
           runs:
           - trial: {plan: *21, conditions: &59 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false}, is_replay: false}
             run:
@@ -410,22 +411,22 @@ Checked:
                 plan: *21
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item b5a34829bc8744b1aa8\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'b5a34829bc8744b1aa8e8653c5a39e36', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item e6d1c1011c5d428aa46\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'e6d1c1011c5d428aa46147b1c1df9421', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *22
                 - *23
                 - *24
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item b5a34829bc8744b1aa8\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'b5a34829bc8744b1aa8e8653c5a39e36'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 3a1e794499be4a97ad4\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "3a1e794499be4a97ad4d91b0acd0d34b", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item e6d1c1011c5d428aa46\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'e6d1c1011c5d428aa46147b1c1df9421'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 29d13680c85b4234931\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "29d13680c85b4234931d68da14f30f1a", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *25
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 3a1e794499be4a97ad4\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "3a1e794499be4a97ad4d91b0acd0d34b"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 29d13680c85b4234931\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "29d13680c85b4234931d68da14f30f1a"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: *26
                 trace: *27
                 reached: 0
-                exchanges: *28
+                exchanges: [*53, {slot: B, request: POST /order_before_guard, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
                 endings: *29
                 logs: {}
                 state:
-                  clock: {start: 1798793555.1231835, length: 0.743748664855957}
+                  clock: {start: 1798831633.496707, length: 0.4496033191680908}
                   changes:
                   - *17
                   - *18
@@ -439,7 +440,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *59
-                  states: [[[Absent], [{Expiring: 2990}]], [[{Expiring: 9904}], [{Expiring: 9886}]], [[{Expiring: 9878}], [{Expiring: 9853}]], [[{Expiring: 9836}], [{Expiring: 9828}]], [[{Expiring: 9795}], [Absent]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9933}], [{Expiring: 9928}]], [[{Expiring: 9908}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2996}]], [[{Expiring: 9914}], [{Expiring: 9907}]], [[{Expiring: 9898}], [{Expiring: 9885}]], [[{Expiring: 9873}], [{Expiring: 9862}]], [[{Expiring: 9854}], [Absent]], [[Absent], [{Expiring: 2999}]], [[{Expiring: 9921}], [{Expiring: 9913}]], [[{Expiring: 9905}], [Absent]]]
             has_references: false
           - trial: {plan: &60 {order: [A, B], pauses: [*13], swaps_workers: false}, conditions: *59, is_replay: false}
             run:
@@ -447,26 +448,26 @@ Checked:
                 plan: *60
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item def3d77ec0d041e59fd\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'def3d77ec0d041e59fdb0259ee022089', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 22e76beda4c948e3ad6\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "22e76beda4c948e3ad67e6947e4692a5", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *22
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 455707524bb14aea9e0\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "455707524bb14aea9e00a012c5c73049", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item c1bf7246dcce4a6880f\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c1bf7246dcce4a6880fca03ef5e7d3f1', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *23
                 - *24
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item def3d77ec0d041e59fd\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'def3d77ec0d041e59fdb0259ee022089'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 22e76beda4c948e3ad6\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "22e76beda4c948e3ad67e6947e4692a5"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Ended: B}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}]
                 trace:
                 - *31
                 - &64 [*61, 2]
                 - &65 [{id: *13, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-                - [&81 {id: *52, position: 0, pauses_before: 1, is_uncontended: true}, 3]
-                - [*62, 4]
+                - [&84 {id: *52, position: 0, pauses_before: 1, is_uncontended: true}, 3]
+                - &94 [*62, 4]
                 - *63
                 reached: 1
                 exchanges: *28
                 endings: *29
                 logs: {}
                 state:
-                  clock: {start: 1798793555.9486413, length: 0.5681538581848145}
+                  clock: {start: 1798831633.9780283, length: 0.49559736251831055}
                   changes:
                   - *17
                   - *18
@@ -480,38 +481,38 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *59
-                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9717}], [{Expiring: 9716}]], [[{Expiring: 9692}], [{Expiring: 9679}]], [[{Expiring: 9660}], [{Expiring: 9651}]], [[{Expiring: 9640}], [{Expiring: 9616}]], [[{Expiring: 9607}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2987}]], [[{Expiring: 9729}], [{Expiring: 9712}]], [[{Expiring: 9694}], [{Expiring: 9681}]], [[{Expiring: 9656}], [{Expiring: 9644}]], [[{Expiring: 9643}], [{Expiring: 9641}]], [[{Expiring: 9631}], [Absent]]]
             has_references: false
-          - trial: {plan: *60, conditions: &67 {keys: [[0, !bytes 'shop:item']], expiring: [0], is_real_time: false}, is_replay: false}
+          - trial: {plan: *60, conditions: &68 {keys: [[0, !bytes 'shop:item']], expiring: [0], is_real_time: false}, is_replay: false}
             run:
               Ok:
                 plan: *60
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 07a08be184264486b53\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "07a08be184264486b53fc534d417bc90", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 8e783233aca0402588d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8e783233aca0402588d4efeaf38c0ffa", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *8, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item f2e6f0ae1e014d05b59\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'f2e6f0ae1e014d05b597c1043910497f', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - &69 {slot: B, statement: *2, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - &70 {slot: B, statement: *6, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - &71 {slot: B, statement: *7, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item f2e6f0ae1e014d05b59\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'f2e6f0ae1e014d05b597c1043910497f'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 07a08be184264486b53\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "07a08be184264486b53fc534d417bc90"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item a4be390bcfea43618df\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a4be390bcfea43618df2bfd0dfb0260b', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - &72 {slot: B, statement: *2, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - &73 {slot: B, statement: *6, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - &74 {slot: B, statement: *7, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item a4be390bcfea43618df\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'a4be390bcfea43618df2bfd0dfb0260b'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 8e783233aca0402588d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "8e783233aca0402588d4efeaf38c0ffa"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Paused: 1}, {LockExpired: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}, {Answered: 1}, {Answered: 7}, {Ended: A}]
                 trace:
                 - *31
                 - *64
-                - [&73 {id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-                - [&74 {id: *44, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-                - [&75 {id: *45, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-                - [&76 {id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 6]
+                - [&76 {id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+                - [&77 {id: *44, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+                - [&78 {id: *45, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+                - [&79 {id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 6]
                 - *65
                 - [*66, 7]
                 reached: 1
-                exchanges: [{slot: A, request: POST /order_before_guard, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, *46]
+                exchanges: &81 [*67, *46]
                 endings: *43
                 logs: {}
                 state:
-                  clock: {start: 1798793556.5670748, length: 0.5002861022949219}
+                  clock: {start: 1798831634.5006323, length: 0.5969152450561523}
                   changes:
                   - *17
                   - *18
@@ -524,193 +525,43 @@ Checked:
                   delay_queues: []
                   has_unread_keys: false
                 lock_watch:
-                  conditions: *67
-                  states: [[[Absent], [{Expiring: 2986}]], [[Absent], [{Expiring: 2989}]], [[{Expiring: 9950}], [{Expiring: 9941}]], [[{Expiring: 9938}], [{Expiring: 9931}]], [[{Expiring: 9925}], [{Expiring: 9897}]], [[{Expiring: 9881}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  conditions: *68
+                  states: [[[Absent], [{Expiring: 2991}]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9876}], [{Expiring: 9873}]], [[{Expiring: 9860}], [{Expiring: 9847}]], [[{Expiring: 9841}], [{Expiring: 9834}]], [[{Expiring: 9828}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
-          - trial: {plan: *68, conditions: *67, is_replay: false}
+          - trial: {plan: &69 {order: [A, B], pauses: [*14, *10], swaps_workers: false}, conditions: *68, is_replay: false}
             run:
               Ok:
-                plan: *68
+                plan: *69
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item e6df2dd8ad56477e802\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'e6df2dd8ad56477e802b07156339418e', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *22
-                - *23
-                - &80 {slot: A, statement: *7, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &85 {Written: {matched: 0, changed: 0}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item cc9a19ae19fa4fdb9e1\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'cc9a19ae19fa4fdb9e19d463b7fac278', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *69
-                - *70
-                - *71
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item cc9a19ae19fa4fdb9e1\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'cc9a19ae19fa4fdb9e19d463b7fac278'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item e6df2dd8ad56477e802\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'e6df2dd8ad56477e802b07156339418e'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Ended: B}, {Answered: 3}, {Answered: 9}, {Ended: A}]
-                trace:
-                - *31
-                - *32
-                - *33
-                - *72
-                - &86 [*73, 5]
-                - &87 [*74, 6]
-                - [*75, 7]
-                - [*76, 8]
-                - *77
-                - &82 [*66, 9]
-                reached: 1
-                exchanges: &83 [*78, *46]
-                endings: *43
-                logs: {}
-                state:
-                  clock: {start: 1798793557.11937, length: 0.7085306644439697}
-                  changes:
-                  - *17
-                  - *18
-                  - {table: *19, row: ["13", "1"], count: 1}
-                  - {table: *19, row: ["14", "1"], count: 1}
-                  calls: []
-                  violation: null
-                  keys: []
-                  expired_keys: []
-                  ports: *20
-                  delay_queues: []
-                  has_unread_keys: false
-                lock_watch:
-                  conditions: *67
-                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9925}], [{Expiring: 9918}]], [[{Expiring: 9878}], [{Expiring: 9870}]], [[Absent], [{Expiring: 2982}]], [[{Expiring: 9912}], [{Expiring: 9898}]], [[{Expiring: 9878}], [{Expiring: 9864}]], [[{Expiring: 9861}], [{Expiring: 9857}]], [[{Expiring: 9837}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
-            has_references: true
-          - trial: {plan: &79 {order: [A, B], pauses: [*52], swaps_workers: false}, conditions: *67, is_replay: false}
-            run:
-              Ok:
-                plan: *79
-                fault: null
-                steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 63f3dee79bd64321be0\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "63f3dee79bd64321be0505c5d8170787", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *22
-                - *23
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item bf3a9747d0364cefa94\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'bf3a9747d0364cefa94187bbe3a7561f', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *69
-                - *70
-                - *71
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item bf3a9747d0364cefa94\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'bf3a9747d0364cefa94187bbe3a7561f'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *80
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 63f3dee79bd64321be0\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "63f3dee79bd64321be0505c5d8170787"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {LockExpired: A}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}, {Answered: 2}, {Answered: 8}, {Answered: 9}, {Ended: A}]
-                trace:
-                - *31
-                - *32
-                - [*61, 3]
-                - [*73, 4]
-                - [*74, 5]
-                - [*75, 6]
-                - [*76, 7]
-                - [*81, 2]
-                - [*62, 8]
-                - *82
-                reached: 1
-                exchanges: *83
-                endings: *43
-                logs: {}
-                state:
-                  clock: {start: 1798793559.4717107, length: 0.7614057064056396}
-                  changes:
-                  - *17
-                  - *18
-                  - {table: *19, row: ["18", "1"], count: 1}
-                  - {table: *19, row: ["19", "1"], count: 1}
-                  calls: []
-                  violation: null
-                  keys: []
-                  expired_keys: []
-                  ports: *20
-                  delay_queues: []
-                  has_unread_keys: false
-                lock_watch:
-                  conditions: *67
-                  states: [[[Absent], [{Expiring: 2989}]], [[{Expiring: 9872}], [{Expiring: 9839}]], [[Absent], [{Expiring: 2998}]], [[{Expiring: 9960}], [{Expiring: 9947}]], [[{Expiring: 9946}], [{Expiring: 9935}]], [[{Expiring: 9923}], [{Expiring: 9914}]], [[{Expiring: 9893}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
-            has_references: true
-          - trial: {plan: &84 {order: [A, B], pauses: [*30, *45], swaps_workers: false}, conditions: *67, is_replay: false}
-            run:
-              Ok:
-                plan: *84
-                fault: null
-                steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item d5c91b519f6e4f568f9\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd5c91b519f6e4f568f91d8d659699e25', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 940fb488a8e441438b1\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "940fb488a8e441438b1f4bc665f6b18d", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *22
                 - *23
                 - *24
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item c54335c31ea2405a9f0\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c54335c31ea2405a9f0dc54f932ec949', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *69
-                - *70
-                - {slot: B, statement: *7, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *85, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item d5c91b519f6e4f568f9\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'd5c91b519f6e4f568f91d8d659699e25'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c54335c31ea2405a9f0\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c54335c31ea2405a9f0dc54f932ec949'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Paused: 7}, {Answered: 3}, {Answered: 8}, {Ended: A}, {Answered: 7}, {Answered: 9}, {Ended: B}]
-                trace:
-                - *31
-                - *32
-                - *33
-                - *72
-                - *86
-                - *87
-                - [{id: *30, position: 0, pauses_before: 2, is_uncontended: false}, 3]
-                - [&90 {id: *14, position: 0, pauses_before: 2, is_uncontended: false}, 8]
-                - [{id: *45, position: 1, pauses_before: 2, is_uncontended: true}, 7]
-                - [&91 {id: *11, position: 1, pauses_before: 2, is_uncontended: true}, 9]
-                reached: 2
-                exchanges: *28
-                endings: *29
-                logs: {}
-                state:
-                  clock: {start: 1798793560.920847, length: 0.8446152210235596}
-                  changes:
-                  - *17
-                  - *18
-                  - {table: *19, row: ["21", "1"], count: 1}
-                  - {table: *19, row: ["22", "1"], count: 1}
-                  calls: []
-                  violation: null
-                  keys: []
-                  expired_keys: []
-                  ports: *20
-                  delay_queues: []
-                  has_unread_keys: false
-                lock_watch:
-                  conditions: *67
-                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9977}], [{Expiring: 9975}]], [[{Expiring: 9971}], [{Expiring: 9964}]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9848}], [{Expiring: 9756}]], [[{Expiring: 9739}], [{Expiring: 9687}]], [[{Expiring: 9676}], [{Expiring: 9664}]], [[{Expiring: 9637}], [{Expiring: 9593}]], [[{Expiring: 9549}], [{Expiring: 9529}]], [[{Expiring: 9498}], [Absent]]]
-            has_references: true
-          - trial: {plan: &88 {order: [A, B], pauses: [*14, *10], swaps_workers: false}, conditions: *67, is_replay: false}
-            run:
-              Ok:
-                plan: *88
-                fault: null
-                steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 063b7a0b8ad74869adb\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "063b7a0b8ad74869adba536d06770aef", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *22
-                - *23
-                - *24
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 063b7a0b8ad74869adb\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "063b7a0b8ad74869adba536d06770aef"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item fadc240e268c4915851\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'fadc240e268c49158516142ef785e76a', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 940fb488a8e441438b1\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "940fb488a8e441438b1f4bc665f6b18d"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 0e0dba452c8f43ebbd4\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "0e0dba452c8f43ebbd4e1fa3be650515", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *25
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item fadc240e268c4915851\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'fadc240e268c49158516142ef785e76a'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 0e0dba452c8f43ebbd4\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "0e0dba452c8f43ebbd4e1fa3be650515"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {LockExpired: A}, {Answered: 5}, {Paused: 6}, {Answered: 4}, {Ended: A}, {Answered: 6}, {Answered: 7}, {Ended: B}]
                 trace:
                 - *31
                 - *32
                 - *33
-                - *89
+                - *70
                 - [*61, 5]
-                - [*90, 4]
+                - [&90 {id: *14, position: 0, pauses_before: 2, is_uncontended: false}, 4]
                 - [{id: *10, position: 1, pauses_before: 2, is_uncontended: true}, 6]
-                - [*91, 7]
+                - [&91 {id: *11, position: 1, pauses_before: 2, is_uncontended: true}, 7]
                 reached: 2
                 exchanges: *28
                 endings: *29
                 logs: {}
                 state:
-                  clock: {start: 1798793563.4596446, length: 0.5609798431396484}
+                  clock: {start: 1798831635.1763823, length: 0.2695119380950928}
                   changes:
                   - *17
                   - *18
-                  - {table: *19, row: ["26", "1"], count: 1}
+                  - {table: *19, row: ["13", "1"], count: 1}
                   calls: []
                   violation: null
                   keys: []
@@ -719,18 +570,290 @@ Checked:
                   delay_queues: []
                   has_unread_keys: false
                 lock_watch:
-                  conditions: *67
-                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9951}], [{Expiring: 9930}]], [[{Expiring: 9918}], [{Expiring: 9905}]], [[{Expiring: 9897}], [{Expiring: 9863}]], [[Absent], [{Expiring: 2999}]], [[{Expiring: 9933}], [{Expiring: 9925}]], [[{Expiring: 9894}], [{Expiring: 9864}]], [[{Expiring: 9860}], [Absent]]]
+                  conditions: *68
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9981}], [{Expiring: 9979}]], [[{Expiring: 9978}], [{Expiring: 9971}]], [[{Expiring: 9970}], [{Expiring: 9965}]], [[Absent], [{Expiring: 2999}]], [[{Expiring: 9957}], [{Expiring: 9947}]], [[{Expiring: 9939}], [{Expiring: 9931}]], [[{Expiring: 9918}], [Absent]]]
+            has_references: false
+          - trial: {plan: *71, conditions: *68, is_replay: false}
+            run:
+              Ok:
+                plan: *71
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 9dc9158d13854ec299c\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "9dc9158d13854ec299c93f7e2bb930d2", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *22
+                - *23
+                - &83 {slot: A, statement: *7, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &87 {Written: {matched: 0, changed: 0}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item b57ee3e10bb546f6a67\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'b57ee3e10bb546f6a67028495658a0dc', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *72
+                - *73
+                - *74
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item b57ee3e10bb546f6a67\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'b57ee3e10bb546f6a67028495658a0dc'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 9dc9158d13854ec299c\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "9dc9158d13854ec299c93f7e2bb930d2"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Ended: B}, {Answered: 3}, {Answered: 9}, {Ended: A}]
+                trace:
+                - *31
+                - *32
+                - *33
+                - *75
+                - &88 [*76, 5]
+                - &89 [*77, 6]
+                - [*78, 7]
+                - [*79, 8]
+                - *80
+                - &85 [*66, 9]
+                reached: 1
+                exchanges: *81
+                endings: *43
+                logs: {}
+                state:
+                  clock: {start: 1798831635.484923, length: 0.8198363780975342}
+                  changes:
+                  - *17
+                  - *18
+                  - {table: *19, row: ["14", "1"], count: 1}
+                  - {table: *19, row: ["15", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *20
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *68
+                  states: [[[Absent], [{Expiring: 2994}]], [[{Expiring: 9902}], [{Expiring: 9886}]], [[{Expiring: 9885}], [{Expiring: 9875}]], [[Absent], [{Expiring: 2996}]], [[{Expiring: 9817}], [{Expiring: 9811}]], [[{Expiring: 9747}], [{Expiring: 9737}]], [[{Expiring: 9733}], [{Expiring: 9708}]], [[{Expiring: 9704}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+            has_references: true
+          - trial: {plan: &82 {order: [A, B], pauses: [*52], swaps_workers: false}, conditions: *68, is_replay: false}
+            run:
+              Ok:
+                plan: *82
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 191de6f0e437429f853\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "191de6f0e437429f853132662e1cab06", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *22
+                - *23
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item a42070f6c1d449ccb18\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a42070f6c1d449ccb1850f9d307f013c', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *72
+                - *73
+                - *74
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item a42070f6c1d449ccb18\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'a42070f6c1d449ccb1850f9d307f013c'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *83
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 191de6f0e437429f853\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "191de6f0e437429f853132662e1cab06"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {LockExpired: A}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}, {Answered: 2}, {Answered: 8}, {Answered: 9}, {Ended: A}]
+                trace:
+                - *31
+                - *32
+                - &92 [*61, 3]
+                - [*76, 4]
+                - [*77, 5]
+                - [*78, 6]
+                - [*79, 7]
+                - &93 [*84, 2]
+                - [*62, 8]
+                - *85
+                reached: 1
+                exchanges: *81
+                endings: *43
+                logs: {}
+                state:
+                  clock: {start: 1798831637.7004547, length: 0.5768351554870605}
+                  changes:
+                  - *17
+                  - *18
+                  - {table: *19, row: ["19", "1"], count: 1}
+                  - {table: *19, row: ["20", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *20
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *68
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9916}], [{Expiring: 9913}]], [[Absent], [{Expiring: 2997}]], [[{Expiring: 9852}], [{Expiring: 9841}]], [[{Expiring: 9831}], [{Expiring: 9817}]], [[{Expiring: 9809}], [{Expiring: 9796}]], [[{Expiring: 9776}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+            has_references: true
+          - trial: {plan: &86 {order: [A, B], pauses: [*30, *45], swaps_workers: false}, conditions: *68, is_replay: false}
+            run:
+              Ok:
+                plan: *86
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 85c17d09781b4e22b6d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "85c17d09781b4e22b6d3d0be413bf7b6", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *22
+                - *23
+                - *24
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item d96827ee21254077858\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd96827ee2125407785855432b3143fb1', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *72
+                - *73
+                - {slot: B, statement: *7, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *87, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 85c17d09781b4e22b6d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "85c17d09781b4e22b6d3d0be413bf7b6"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item d96827ee21254077858\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'd96827ee2125407785855432b3143fb1'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Paused: 7}, {Answered: 3}, {Answered: 8}, {Ended: A}, {Answered: 7}, {Answered: 9}, {Ended: B}]
+                trace:
+                - *31
+                - *32
+                - *33
+                - *75
+                - *88
+                - *89
+                - [{id: *30, position: 0, pauses_before: 2, is_uncontended: false}, 3]
+                - [*90, 8]
+                - [{id: *45, position: 1, pauses_before: 2, is_uncontended: true}, 7]
+                - [*91, 9]
+                reached: 2
+                exchanges: *28
+                endings: *29
+                logs: {}
+                state:
+                  clock: {start: 1798831638.7117193, length: 0.1329784393310547}
+                  changes:
+                  - *17
+                  - *18
+                  - {table: *19, row: ["22", "1"], count: 1}
+                  - {table: *19, row: ["23", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *20
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *68
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9983}], [{Expiring: 9979}]], [[{Expiring: 9978}], [{Expiring: 9970}]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9982}], [{Expiring: 9980}]], &102 [[{Expiring: 9979}], [{Expiring: 9975}]], [[{Expiring: 9975}], [{Expiring: 9973}]], [[{Expiring: 9969}], [{Expiring: 9967}]], [[{Expiring: 9963}], [{Expiring: 9962}]], [[{Expiring: 9958}], [Absent]]]
+            has_references: true
+          - trial: {plan: *82, conditions: &95 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Timeout}}, is_replay: false}
+            run:
+              Ok:
+                plan: *82
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 1c1ad3126b34471da5f\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1c1ad3126b34471da5f33de89b712ab9", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *22
+                - *23
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item bef2c989fab3413ab62\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'bef2c989fab3413ab629bdff4506be27', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *24
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 1c1ad3126b34471da5f\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "1c1ad3126b34471da5f33de89b712ab9"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: &96 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Ended: A}]
+                trace: &97
+                - *31
+                - *32
+                - *92
+                - *93
+                - *94
+                - *63
+                reached: 1
+                exchanges: *28
+                endings: *29
+                logs: {}
+                state:
+                  clock: {start: 1798831639.5140328, length: 0.09980392456054688}
+                  changes:
+                  - *17
+                  - *18
+                  - {table: *19, row: ["27", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *20
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *95
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9984}], [{Expiring: 9981}]], [[{Expiring: 15987}], [{Expiring: 15986}]], [[{Expiring: 15981}], [{Expiring: 15977}]], [[{Expiring: 15976}], [{Expiring: 15975}]], [[{Expiring: 15968}], [Absent]]]
+            has_references: false
+          - trial: {plan: *82, conditions: &98 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Error}}, is_replay: false}
+            run:
+              Ok:
+                plan: *82
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item f4e0b9ffbaa24774b23\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'f4e0b9ffbaa24774b237c226880225c9', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *22
+                - *23
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 44912b0593e9474e8df\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "44912b0593e9474e8df6b5a83156aa7a", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Error: {message: locklab_source_probe, conflict: null}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: Reject, overlaps_job: false, follows_response: false}
+                - *24
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item f4e0b9ffbaa24774b23\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'f4e0b9ffbaa24774b237c226880225c9'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *96
+                trace: *97
+                reached: 1
+                exchanges: &99
+                - *53
+                - slot: B
+                  request: POST /order_before_guard
+                  status: 500
+                  location: null
+                  is_dropped: false
+                  is_graphql: false
+                  sets_cookie: false
+                  body: !bytes "<!doctype html>\n<html lang=en>\n<title>500 Internal Server Error</title>\n<h1>Internal Server Error</h1>\n<p>The server encountered an internal error and was unable to complete your request. Either the server is overloaded or there is an error in the application.</p>\n"
+                endings: &100 {A: *16, B: {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 500\n"}}
+                logs:
+                  B: "[2027-01-01 19:27:19,710] ERROR in app: Exception on /order_before_guard [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 155, in view\n    with lock():\n  File \"/usr/lib/python3.11/contextlib.py\", line 137, in __enter__\n    return next(self.gen)\n           ^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 86, in lease\n    token = acquire(ttl)\n            ^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 76, in acquire\n    require(store.set(KEY, token, nx=True, ex=ttl))\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1437, in read_response\n    raise response\nredis.exceptions.ResponseError: REJECTED locklab_source_probe\n127.0.0.1 - - [01/Jan/2027 19:27:19] \"\e[35m\e[1mPOST /order_before_guard HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798831639.6319335, length: 0.2631363868713379}
+                  changes:
+                  - *17
+                  - *18
+                  - {table: *19, row: ["28", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *20
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *98
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9974}], [{Expiring: 9970}]], [[{Expiring: 15989}], [{Expiring: 15989}]], [[{Expiring: 15975}], [{Expiring: 15971}]], [[{Expiring: 15970}], [{Expiring: 15969}]], [[{Expiring: 15964}], [Absent]]]
+            has_references: false
+          - trial: {plan: *82, conditions: &101 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Disconnect}}, is_replay: false}
+            run:
+              Ok:
+                plan: *82
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 2bc67080fb29479f87d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "2bc67080fb29479f87d0944249bd9ff6", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *22
+                - *23
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 73bb662a786e40339e8\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "73bb662a786e40339e85829bc99cd614", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
+                - *24
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 2bc67080fb29479f87d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "2bc67080fb29479f87d0944249bd9ff6"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *96
+                trace: *97
+                reached: 1
+                exchanges: *99
+                endings: *100
+                logs:
+                  B: "[2027-01-01 19:27:20,024] ERROR in app: Exception on /order_before_guard [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 155, in view\n    with lock():\n  File \"/usr/lib/python3.11/contextlib.py\", line 137, in __enter__\n    return next(self.gen)\n           ^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 86, in lease\n    token = acquire(ttl)\n            ^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 76, in acquire\n    require(store.set(KEY, token, nx=True, ex=ttl))\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 132, in call_with_retry\n    raise error\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1407, in read_response\n    response = self._parser.read_response(\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 238, in read_response\n    self.read_from_socket(timeout=timeout)\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 194, in read_from_socket\n    raise ConnectionError(SERVER_CLOSED_CONNECTION_ERROR)\nredis.exceptions.ConnectionError: Connection closed by server.\n127.0.0.1 - - [01/Jan/2027 19:27:20] \"\e[35m\e[1mPOST /order_before_guard HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798831639.9279072, length: 0.2867276668548584}
+                  changes:
+                  - *17
+                  - *18
+                  - {table: *19, row: ["29", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *20
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *101
+                  states: [[[Absent], [{Expiring: 2999}]], *102, [[{Expiring: 15987}], [{Expiring: 15985}]], [[{Expiring: 15971}], [{Expiring: 15964}]], [[{Expiring: 15963}], [{Expiring: 15961}]], [[{Expiring: 15959}], [Absent]]]
             has_references: false
         sources:
           "0":
             was_tried: true
             traces: [[*12, [{file: shop.py, line: 76, function: acquire, is_package: false}, {file: shop.py, line: 86, function: lease, is_package: false}, {file: shop.py, line: 155, function: view, is_package: false}]]]
             naming_table: []
-          "3":
+          "4":
             was_tried: true
-            traces: [[*30, [&92 {file: shop.py, line: 148, function: order_first, is_package: false}, {file: shop.py, line: 156, function: view, is_package: false}]]]
-            naming_table: [[1729283829, *92]]
+            traces: [[*13, [&104 {file: shop.py, line: 43, function: stock, is_package: false}, {file: shop.py, line: 145, function: order_first, is_package: false}, &103 {file: shop.py, line: 156, function: view, is_package: false}]], [*30, [&105 {file: shop.py, line: 148, function: order_first, is_package: false}, *103]]]
+            naming_table: [[3463327077, *104], [1729283829, *105]]
         failure: null
   unchecked: []
   independent: []

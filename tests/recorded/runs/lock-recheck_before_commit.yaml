@@ -24,17 +24,17 @@ Checked:
       - plan: &24 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 3004097ffa7e492aa71\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "3004097ffa7e492aa713b7816ea5a490", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 56f50da78fc74c539d8\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "56f50da78fc74c539d8c57c037842e12", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &25 {slot: A, statement: &2 {Sql: [[SELECT stock FROM items WHERE id = $1 FOR UPDATE, ["1"]]]}, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &5 {Rows: {columns: [stock], first: ["1"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &26 {slot: A, statement: &6 {Sql: [[UPDATE items SET stock = $1 WHERE id = $2, ["0", "1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &27 {slot: A, statement: &7 {Sql: [[INSERT INTO orders (item) VALUES ($1), ["1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: &8 {Redis: {name: GET, text: 'GET shop:item', arguments: [!bytes 'shop:item'], keys: [[GET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "3004097ffa7e492aa71\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: &8 {Redis: {name: GET, text: 'GET shop:item', arguments: [!bytes 'shop:item'], keys: [[GET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "56f50da78fc74c539d8\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &28 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 3004097ffa7e492aa71\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "3004097ffa7e492aa713b7816ea5a490"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 611af3995cb3442e858\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "611af3995cb3442e858b5cb85c86aa99", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 56f50da78fc74c539d8\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "56f50da78fc74c539d8c57c037842e12"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 7ecb760f00864954bfd\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "7ecb760f00864954bfd67edfdb717617", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &29 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: &9 {Rows: {columns: [stock], first: ["0"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &30 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 611af3995cb3442e858\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "611af3995cb3442e858b5cb85c86aa99"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 7ecb760f00864954bfd\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "7ecb760f00864954bfd67edfdb717617"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: &31 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Ended: B}]
         trace: &32
         - &36 [{id: &14 {actor: A, label: 2982580327, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
@@ -42,7 +42,7 @@ Checked:
         - &74 [{id: &35 {actor: A, label: 3930722962, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
         - &75 [{id: &38 {actor: A, label: 2716631783, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
         - &76 [{id: &39 {actor: A, label: 833189731, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
-        - &106 [{id: &16 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 5]
+        - &77 [{id: &16 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 5]
         - [{id: &17 {actor: A, label: 3734284756, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 6]
         - [{id: &10 {actor: B, label: 2982580327, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 7]
         - [{id: &11 {actor: B, label: 4272199079, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 8]
@@ -53,7 +53,7 @@ Checked:
         endings: &34 {A: &19 {has_succeeded: true, exit: {Code: 0}, stdout: sold, stderr: ""}, B: &18 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 410\n"}}
         logs: {}
         state:
-          clock: {start: 1798793242.528961, length: 0.5576605796813965}
+          clock: {start: 1798831436.096677, length: 0.4526996612548828}
           changes:
           - &20
             table: &3 {name: items, columns: [&4 {name: id, is_key: true, data_type: "", is_generated: false}, {name: stock, is_key: false, data_type: "", is_generated: false}, {name: fence, is_key: false, data_type: "", is_generated: false}], quoted: public.items, is_view: false}
@@ -68,23 +68,23 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &23 [16184, 23011, 24081, 28749, 33047, 34021, 34399, 35269, 35705, 37187, 37231, 38121, 40401, 40635, 41665, 42231, 42237, 43741, 44203, 44361, 44457, 46183]
+          ports: &23 [17393, 18971, 25460, 27222, 33615, 33643, 35907, 35951, 37403, 39285, 39563, 40711, 40931, 42879, 43713, 44621, 45431, 45453, 45625, 45709, 45839, 46639]
           delay_queues: []
           has_unread_keys: false
       - plan: &42 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item a6ed0841549f4c81a4d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a6ed0841549f4c81a4d216c021238766', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item f2a18d50318f4284a22\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'f2a18d50318f4284a22a9a671ea5da1c', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &43 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &44 {slot: B, statement: *6, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &45 {slot: B, statement: *7, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "a6ed0841549f4c81a4d\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "f2a18d50318f4284a22\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &46 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item a6ed0841549f4c81a4d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'a6ed0841549f4c81a4d216c021238766'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item a6b267f48c114eda9ee\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a6b267f48c114eda9eed82597c642127', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item f2a18d50318f4284a22\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'f2a18d50318f4284a22a9a671ea5da1c'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item fd5fd0c7d5ff44df906\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'fd5fd0c7d5ff44df906374b7736a89eb', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &47 {slot: A, statement: *2, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *9, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &48 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item a6b267f48c114eda9ee\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'a6b267f48c114eda9eed82597c642127'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item fd5fd0c7d5ff44df906\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'fd5fd0c7d5ff44df906374b7736a89eb'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: &49 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Ended: A}]
         trace: &50
         - [{id: *10, position: 0, pauses_before: 0, is_uncontended: false}, 0]
@@ -103,7 +103,7 @@ Checked:
         endings: &52 {A: *18, B: *19}
         logs: {}
         state:
-          clock: {start: 1798793243.154843, length: 0.7853727340698242}
+          clock: {start: 1798831436.5987656, length: 0.4219543933868408}
           changes:
           - *20
           - *21
@@ -118,17 +118,17 @@ Checked:
       - plan: *24
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 3ad19ace66d0441d95a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "3ad19ace66d0441d95a4334ac65a283e", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item b7b938f09a5e409fb87\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'b7b938f09a5e409fb8768c65593414f0', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *25
         - *26
         - *27
-        - {slot: A, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "3ad19ace66d0441d95a\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "b7b938f09a5e409fb87\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *28
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 3ad19ace66d0441d95a\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "3ad19ace66d0441d95a4334ac65a283e"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 4d948ec444ec431c82d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "4d948ec444ec431c82daf83967182025", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item b7b938f09a5e409fb87\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'b7b938f09a5e409fb8768c65593414f0'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 4a623bdb9a234cf08e6\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "4a623bdb9a234cf08e640dff5b1dee1d", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *29
         - *30
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 4d948ec444ec431c82d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "4d948ec444ec431c82daf83967182025"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 4a623bdb9a234cf08e6\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "4a623bdb9a234cf08e640dff5b1dee1d"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: *31
         trace: *32
         reached: 0
@@ -136,7 +136,7 @@ Checked:
         endings: *34
         logs: {}
         state:
-          clock: {start: 1798793244.0460413, length: 0.6994690895080566}
+          clock: {start: 1798831437.1174452, length: 0.38972020149230957}
           changes:
           - *20
           - *21
@@ -152,33 +152,33 @@ Checked:
       entries:
       - Schedule:
           run:
-            plan: &88 {order: [A, B], pauses: [*35], swaps_workers: false}
+            plan: &90 {order: [A, B], pauses: [*35], swaps_workers: false}
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 745db727a3694b11808\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "745db727a3694b1180880d052ddd4263", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 4acc6906cbf04de3a63\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "4acc6906cbf04de3a639dbf5185cb05e", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *25
             - *26
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 6c85afb73267469793c\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6c85afb73267469793c13fc634297212", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item bb19600dcbf447c69e7\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'bb19600dcbf447c69e730118acb1c7fe', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
             - *27
-            - {slot: A, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "745db727a3694b11808\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "4acc6906cbf04de3a63\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *28
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 745db727a3694b11808\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "745db727a3694b1180880d052ddd4263"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}]
-            trace:
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 4acc6906cbf04de3a63\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "4acc6906cbf04de3a639dbf5185cb05e"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            events: &110 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}]
+            trace: &111
             - *36
             - *37
-            - &90 [&55 {id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - &91 [&56 {id: *35, position: 0, pauses_before: 1, is_uncontended: true}, 2]
-            - &57 [&82 {id: *38, position: 0, pauses_before: 1, is_uncontended: true}, 4]
-            - &58 [&83 {id: *39, position: 0, pauses_before: 1, is_uncontended: true}, 5]
+            - &92 [&55 {id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - &93 [&56 {id: *35, position: 0, pauses_before: 1, is_uncontended: true}, 2]
+            - &57 [&84 {id: *38, position: 0, pauses_before: 1, is_uncontended: true}, 4]
+            - &58 [&85 {id: *39, position: 0, pauses_before: 1, is_uncontended: true}, 5]
             - &59 [&68 {id: *16, position: 0, pauses_before: 1, is_uncontended: true}, 6]
             - &60 [&69 {id: *17, position: 0, pauses_before: 1, is_uncontended: true}, 7]
             reached: 1
             exchanges: &61 [*40, {slot: B, request: POST /recheck_before_commit, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>409 Conflict</title>\n<h1>Conflict</h1>\n<p>A conflict happened while processing the request. The resource might have been modified while the request was being processed.</p>\n"}]
-            endings: &62 {A: *19, B: &87 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
+            endings: &62 {A: *19, B: &89 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
             logs: {}
             state:
-              clock: {start: 1798793244.9231095, length: 0.6540558338165283}
+              clock: {start: 1798831437.5689998, length: 0.33971214294433594}
               changes:
               - *20
               - *21
@@ -206,17 +206,17 @@ Checked:
             plan: *42
             fault: null
             steps:
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item d249ce8069244fcba8d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd249ce8069244fcba8dd12e55f237cb4', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 0c0d8a6f2062438eb89\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "0c0d8a6f2062438eb89de0235c004ce5", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *43
             - *44
             - *45
-            - {slot: B, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "d249ce8069244fcba8d\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0c0d8a6f2062438eb89\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *46
-            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item d249ce8069244fcba8d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'd249ce8069244fcba8dd12e55f237cb4'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 84eafad7207d4002ba3\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "84eafad7207d4002ba3465bb6bad623f", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 0c0d8a6f2062438eb89\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "0c0d8a6f2062438eb89de0235c004ce5"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 8f78d19efe6f475c969\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8f78d19efe6f475c969294f8b632c629", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *47
             - *48
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 84eafad7207d4002ba3\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "84eafad7207d4002ba3465bb6bad623f"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 8f78d19efe6f475c969\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "8f78d19efe6f475c969294f8b632c629"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             events: *49
             trace: *50
             reached: 0
@@ -224,11 +224,11 @@ Checked:
             endings: *52
             logs: {}
             state:
-              clock: {start: 1798793254.0448465, length: 1.390355110168457}
+              clock: {start: 1798831442.7444634, length: 0.35163044929504395}
               changes:
               - *20
               - *21
-              - {table: *22, row: ["16", "1"], count: 1}
+              - {table: *22, row: ["17", "1"], count: 1}
               calls: []
               violation: null
               keys: []
@@ -241,6 +241,7 @@ Checked:
           holder: A
           keys: [[0, !bytes 'shop:item']]
           are_known: false
+          denied: [0]
           runs:
           - trial: {plan: *24, conditions: &53 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false}, is_replay: false}
             run:
@@ -248,17 +249,17 @@ Checked:
                 plan: *24
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 8fd48124954f477e860\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8fd48124954f477e860f01a15e2848b2", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 1d111caef2984a6fb81\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1d111caef2984a6fb81665fc987c673c", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *25
                 - *26
                 - *27
-                - {slot: A, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "8fd48124954f477e860\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1d111caef2984a6fb81\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *28
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 8fd48124954f477e860\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "8fd48124954f477e860f01a15e2848b2"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 4ee970655ec44729b9d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "4ee970655ec44729b9d415740ddd8d56", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 1d111caef2984a6fb81\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "1d111caef2984a6fb81665fc987c673c"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 5d054a8a78f648e691a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "5d054a8a78f648e691ae511fdfac82bf", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *29
                 - *30
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 4ee970655ec44729b9d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "4ee970655ec44729b9d415740ddd8d56"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 5d054a8a78f648e691a\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "5d054a8a78f648e691ae511fdfac82bf"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: *31
                 trace: *32
                 reached: 0
@@ -266,7 +267,7 @@ Checked:
                 endings: *34
                 logs: {}
                 state:
-                  clock: {start: 1798793248.6145287, length: 0.7169206142425537}
+                  clock: {start: 1798831439.565302, length: 0.39359498023986816}
                   changes:
                   - *20
                   - *21
@@ -280,7 +281,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *53
-                  states: [[[Absent], [{Expiring: 2992}]], [[{Expiring: 9939}], [{Expiring: 9926}]], [[{Expiring: 9919}], [{Expiring: 9909}]], [[{Expiring: 9902}], [{Expiring: 9898}]], [[{Expiring: 9892}], [{Expiring: 9890}]], [[{Expiring: 9886}], [{Expiring: 9883}]], [[{Expiring: 9862}], [Absent]], [[Absent], [{Expiring: 2991}]], [[{Expiring: 9880}], [{Expiring: 9866}]], [[{Expiring: 9852}], [{Expiring: 9850}]], [[{Expiring: 9833}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9951}], [{Expiring: 9949}]], [[{Expiring: 9945}], [{Expiring: 9938}]], [[{Expiring: 9932}], [{Expiring: 9931}]], [[{Expiring: 9929}], [{Expiring: 9929}]], [[{Expiring: 9921}], [{Expiring: 9920}]], [[{Expiring: 9897}], [Absent]], [[Absent], [{Expiring: 2992}]], [[{Expiring: 9934}], [{Expiring: 9929}]], [[{Expiring: 9922}], [{Expiring: 9921}]], [[{Expiring: 9908}], [Absent]]]
             has_references: false
           - trial: {plan: &54 {order: [A, B], pauses: [*15], swaps_workers: false}, conditions: *53, is_replay: false}
             run:
@@ -288,14 +289,14 @@ Checked:
                 plan: *54
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 6f8b1e83a4934c0eb40\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6f8b1e83a4934c0eb4070d90d027b97a", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 56eb495189c0475bbf6\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "56eb495189c0475bbf67260fa7942287", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *25
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 756245234783426a9a1\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "756245234783426a9a1ddeccac9b0e07", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 565f8a40df3a418a85e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "565f8a40df3a418a85eaca3a25da7084", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *26
                 - *27
-                - {slot: A, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "6f8b1e83a4934c0eb40\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "56eb495189c0475bbf6\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *28
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 6f8b1e83a4934c0eb40\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "6f8b1e83a4934c0eb4070d90d027b97a"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 56eb495189c0475bbf6\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "56eb495189c0475bbf67260fa7942287"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Ended: B}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}]
                 trace:
                 - *36
@@ -311,7 +312,7 @@ Checked:
                 endings: *62
                 logs: {}
                 state:
-                  clock: {start: 1798793249.4030707, length: 0.6172349452972412}
+                  clock: {start: 1798831440.001418, length: 0.3556957244873047}
                   changes:
                   - *20
                   - *21
@@ -325,7 +326,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *53
-                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9838}], [{Expiring: 9831}]], [[{Expiring: 9780}], [{Expiring: 9767}]], [[{Expiring: 9736}], [{Expiring: 9718}]], [[{Expiring: 9708}], [{Expiring: 9694}]], [[{Expiring: 9660}], [{Expiring: 9651}]], [[{Expiring: 9634}], [{Expiring: 9610}]], [[{Expiring: 9590}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9868}], [{Expiring: 9854}]], [[{Expiring: 9833}], [{Expiring: 9830}]], [[{Expiring: 9829}], [{Expiring: 9824}]], [[{Expiring: 9819}], [{Expiring: 9804}]], [[{Expiring: 9800}], [{Expiring: 9794}]], [[{Expiring: 9788}], [{Expiring: 9781}]], [[{Expiring: 9776}], [Absent]]]
             has_references: false
           - trial: {plan: *54, conditions: &72 {keys: [[0, !bytes 'shop:item']], expiring: [0], is_real_time: false}, is_replay: false}
             run:
@@ -333,22 +334,22 @@ Checked:
                 plan: *54
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 9bf19e9a0b74451da9d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "9bf19e9a0b74451da9d14cb8ea13e57b", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 3ce5f111c92142a091a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "3ce5f111c92142a091a68726a4c156e5", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - {slot: A, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *9, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 1dc32d3ba77241cd89b\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1dc32d3ba77241cd89b4fc83614db962", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - &79 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - &80 {slot: B, statement: *6, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - &81 {slot: B, statement: *7, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *8, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1dc32d3ba77241cd89b\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 66c54d81bf82409bbe3\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "66c54d81bf82409bbe3b78dfd9f20601", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - &81 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - &82 {slot: B, statement: *6, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - &83 {slot: B, statement: *7, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: *8, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "66c54d81bf82409bbe3\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *30
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 1dc32d3ba77241cd89b\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "1dc32d3ba77241cd89b4fc83614db962"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 66c54d81bf82409bbe3\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "66c54d81bf82409bbe3b78dfd9f20601"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *28
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 9bf19e9a0b74451da9d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "9bf19e9a0b74451da9d14cb8ea13e57b"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 3ce5f111c92142a091a\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "3ce5f111c92142a091a68726a4c156e5"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Paused: 1}, {LockExpired: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Ended: B}, {Answered: 1}, {Answered: 9}, {Answered: 10}, {Ended: A}]
                 trace:
                 - *36
                 - *63
-                - [&77 {id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+                - [&79 {id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 3]
                 - [{id: *64, position: 1, pauses_before: 1, is_uncontended: false}, 4]
                 - [{id: *65, position: 1, pauses_before: 1, is_uncontended: false}, 5]
                 - [{id: *66, position: 1, pauses_before: 1, is_uncontended: false}, 6]
@@ -362,7 +363,7 @@ Checked:
                 endings: *52
                 logs: {}
                 state:
-                  clock: {start: 1798793250.075771, length: 0.8431954383850098}
+                  clock: {start: 1798831440.4119773, length: 0.6490097045898438}
                   changes:
                   - *20
                   - *21
@@ -376,44 +377,44 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *72
-                  states: [[[Absent], [{Expiring: 2991}]], [[Absent], [{Expiring: 2993}]], [[{Expiring: 9896}], [{Expiring: 9891}]], [[{Expiring: 9878}], [{Expiring: 9861}]], [[{Expiring: 9840}], [{Expiring: 9810}]], [[{Expiring: 9798}], [{Expiring: 9782}]], [[{Expiring: 9767}], [{Expiring: 9757}]], [[{Expiring: 9736}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2996}]], [[Absent], [{Expiring: 2996}]], [[{Expiring: 9887}], [{Expiring: 9884}]], [[{Expiring: 9870}], [{Expiring: 9845}]], [[{Expiring: 9843}], [{Expiring: 9840}]], [[{Expiring: 9835}], [{Expiring: 9828}]], [[{Expiring: 9819}], [{Expiring: 9815}]], [[{Expiring: 9800}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
-          - trial: {plan: &73 {order: [A, B], pauses: [*16], swaps_workers: false}, conditions: *72, is_replay: false}
+          - trial: {plan: &73 {order: [A, B], pauses: [*17, *11], swaps_workers: false}, conditions: *72, is_replay: false}
             run:
               Ok:
                 plan: *73
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item c2b5498cdbe043ee9d5\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c2b5498cdbe043ee9d558901fc69869d', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 94e2c5dbaaf043feb7c\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "94e2c5dbaaf043feb7c124a7f8412d3b", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *25
                 - *26
                 - *27
-                - {slot: A, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "c2b5498cdbe043ee9d5\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "94e2c5dbaaf043feb7c\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *28
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 1fe9b7acea444ac68c4\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1fe9b7acea444ac68c468aa967ce2109", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 94e2c5dbaaf043feb7c\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "94e2c5dbaaf043feb7c124a7f8412d3b"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 3b2a0257050042aa912\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "3b2a0257050042aa9122e48060ef059b", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *29
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c2b5498cdbe043ee9d5\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c2b5498cdbe043ee9d558901fc69869d'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *30
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 1fe9b7acea444ac68c4\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "1fe9b7acea444ac68c468aa967ce2109"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {LockExpired: A}, {Answered: 6}, {Waited: 7}, {Answered: 5}, {Answered: 7}, {Answered: 8}, {Ended: A}, {Answered: 9}, {Answered: 10}, {Ended: B}]
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 3b2a0257050042aa912\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "3b2a0257050042aa9122e48060ef059b"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Paused: 6}, {LockExpired: A}, {Answered: 7}, {Paused: 8}, {Answered: 6}, {Ended: A}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Ended: B}]
                 trace:
                 - *36
                 - *37
                 - *74
                 - *75
                 - *76
-                - [*55, 6]
-                - [*77, 7]
-                - [*68, 5]
-                - &84 [{id: *17, position: 0, pauses_before: 1, is_uncontended: false}, 8]
-                - [&85 {id: *12, position: 1, pauses_before: 1, is_uncontended: true}, 9]
-                - [&86 {id: *13, position: 1, pauses_before: 1, is_uncontended: true}, 10]
-                reached: 1
+                - *77
+                - [*55, 7]
+                - [{id: *17, position: 0, pauses_before: 2, is_uncontended: false}, 6]
+                - [{id: *11, position: 1, pauses_before: 2, is_uncontended: true}, 8]
+                - [&108 {id: *12, position: 1, pauses_before: 2, is_uncontended: true}, 9]
+                - [&109 {id: *13, position: 1, pauses_before: 2, is_uncontended: true}, 10]
+                reached: 2
                 exchanges: *33
                 endings: *34
                 logs: {}
                 state:
-                  clock: {start: 1798793251.0045004, length: 1.3373124599456787}
+                  clock: {start: 1798831441.134518, length: 0.3447690010070801}
                   changes:
                   - *20
                   - *21
@@ -427,257 +428,243 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *72
-                  states: [[[Absent], [{Expiring: 2994}]], [[{Expiring: 9866}], [{Expiring: 9850}]], [[{Expiring: 9806}], [{Expiring: 9781}]], [[{Expiring: 9768}], [{Expiring: 9718}]], [[{Expiring: 9704}], [{Expiring: 9678}]], [[Absent], [{Expiring: 2977}]], [[{Expiring: 9910}], [{Expiring: 9884}]], [[{Expiring: 9795}], [{Expiring: 9770}]], [[{Expiring: 9740}], [{Expiring: 9716}]], [[{Expiring: 9653}], [{Expiring: 9626}]], [[{Expiring: 9595}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9963}], [{Expiring: 9956}]], [[{Expiring: 9953}], [{Expiring: 9941}]], [[{Expiring: 9936}], [{Expiring: 9932}]], [[{Expiring: 9928}], [{Expiring: 9925}]], [[{Expiring: 9921}], [{Expiring: 9917}]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9944}], [{Expiring: 9944}]], [[{Expiring: 9931}], [{Expiring: 9929}]], [[{Expiring: 9922}], [{Expiring: 9922}]], [[{Expiring: 9910}], [Absent]]]
             has_references: false
-          - trial: {plan: &78 {order: [A, B], pauses: [*38], swaps_workers: false}, conditions: *72, is_replay: false}
+          - trial: {plan: &78 {order: [A, B], pauses: [*16], swaps_workers: false}, conditions: *72, is_replay: false}
             run:
               Ok:
                 plan: *78
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 384830ea0eeb4fd2b8f\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "384830ea0eeb4fd2b8febbc2c9c39aab", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item e860ffdeb23a4fa7bc3\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'e860ffdeb23a4fa7bc3147a06456b446', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *25
                 - *26
                 - *27
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 01711c3ea1cb4ad084b\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "01711c3ea1cb4ad084b1a42b8559ce22", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *79
-                - {slot: A, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "01711c3ea1cb4ad084b\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - &89 {slot: A, statement: {Sql: [[ROLLBACK, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 384830ea0eeb4fd2b8f\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "384830ea0eeb4fd2b8febbc2c9c39aab"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - *80
-                - *81
-                - {slot: B, statement: *8, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "01711c3ea1cb4ad084b\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - *30
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 01711c3ea1cb4ad084b\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "01711c3ea1cb4ad084b1a42b8559ce22"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 6}, {Answered: 7}, {Answered: 5}, {Answered: 8}, {Ended: A}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: B}]
-                trace:
-                - *36
-                - *37
-                - *74
-                - &102 [*55, 4]
-                - &103 [*77, 5]
-                - &104 [*82, 3]
-                - &92 [*83, 6]
-                - &93 [{id: {actor: A, label: 2093668477, occurrence: 0}, position: 0, pauses_before: 1, is_uncontended: true}, 7]
-                - *84
-                - &94 [{id: *64, position: 1, pauses_before: 1, is_uncontended: true}, 9]
-                - &95 [{id: *65, position: 1, pauses_before: 1, is_uncontended: true}, 10]
-                - &96 [{id: *66, position: 1, pauses_before: 1, is_uncontended: true}, 11]
-                - &97 [*85, 12]
-                - &98 [*86, 13]
-                reached: 1
-                exchanges: &99 [{slot: A, request: POST /recheck_before_commit, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>409 Conflict</title>\n<h1>Conflict</h1>\n<p>A conflict happened while processing the request. The resource might have been modified while the request was being processed.</p>\n"}, *71]
-                endings: &100 {A: *87, B: *19}
-                logs: {}
-                state:
-                  clock: {start: 1798793252.484839, length: 1.3610153198242188}
-                  changes:
-                  - *20
-                  - *21
-                  - {table: *22, row: ["15", "1"], count: 1}
-                  calls: []
-                  violation: null
-                  keys: []
-                  expired_keys: []
-                  ports: *23
-                  delay_queues: []
-                  has_unread_keys: false
-                lock_watch:
-                  conditions: *72
-                  states:
-                  - [[Absent], [{Expiring: 2968}]]
-                  - [[{Expiring: 9858}], [{Expiring: 9820}]]
-                  - [[{Expiring: 9781}], [{Expiring: 9744}]]
-                  - [[Absent], [{Expiring: 2987}]]
-                  - [[{Expiring: 9923}], [{Expiring: 9914}]]
-                  - [[{Expiring: 9872}], [{Expiring: 9853}]]
-                  - [[{Expiring: 9835}], [{Expiring: 9825}]]
-                  - [[{Expiring: 9788}], [{Expiring: 9751}]]
-                  - [[{Expiring: 9726}], [{Expiring: 9681}]]
-                  - [[{Expiring: 9614}], [{Expiring: 9575}]]
-                  - [[{Expiring: 9556}], [{Expiring: 9548}]]
-                  - [[{Expiring: 9529}], [{Expiring: 9521}]]
-                  - [[{Expiring: 9506}], [{Expiring: 9486}]]
-                  - [[{Expiring: 9446}], [Absent]]
-            has_references: true
-          - trial: {plan: *88, conditions: *72, is_replay: false}
-            run:
-              Ok:
-                plan: *88
-                fault: null
-                steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 289f932565124b1e9bc\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "289f932565124b1e9bc157076efc1c5b", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *25
-                - *26
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item d384e772b66948869fc\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd384e772b66948869fc4e116837c11de', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *79
-                - *27
-                - {slot: A, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "d384e772b66948869fc\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - *89
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 289f932565124b1e9bc\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "289f932565124b1e9bc157076efc1c5b"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - *80
-                - *81
-                - {slot: B, statement: *8, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "d384e772b66948869fc\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - *30
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item d384e772b66948869fc\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'd384e772b66948869fc4e116837c11de'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {LockExpired: A}, {Answered: 3}, {Waited: 4}, {Answered: 2}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 4}, {Answered: 8}, {Ended: A}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: B}]
-                trace:
-                - *36
-                - *37
-                - *90
-                - [*77, 4]
-                - *91
-                - [*82, 5]
-                - *92
-                - *93
-                - *84
-                - *94
-                - *95
-                - *96
-                - *97
-                - *98
-                reached: 1
-                exchanges: *99
-                endings: *100
-                logs: {}
-                state:
-                  clock: {start: 1798793255.796076, length: 1.7139513492584229}
-                  changes:
-                  - *20
-                  - *21
-                  - {table: *22, row: ["18", "1"], count: 1}
-                  calls: []
-                  violation: null
-                  keys: []
-                  expired_keys: []
-                  ports: *23
-                  delay_queues: []
-                  has_unread_keys: false
-                lock_watch:
-                  conditions: *72
-                  states:
-                  - [[Absent], [{Expiring: 2983}]]
-                  - [[{Expiring: 9863}], [{Expiring: 9829}]]
-                  - [[Absent], [{Expiring: 2958}]]
-                  - [[{Expiring: 9865}], [{Expiring: 9814}]]
-                  - [[{Expiring: 9767}], [{Expiring: 9750}]]
-                  - [[{Expiring: 9715}], [{Expiring: 9695}]]
-                  - [[{Expiring: 9655}], [{Expiring: 9617}]]
-                  - [[{Expiring: 9562}], [{Expiring: 9547}]]
-                  - [[{Expiring: 9521}], [{Expiring: 9483}]]
-                  - [[{Expiring: 9390}], [{Expiring: 9370}]]
-                  - [[{Expiring: 9332}], [{Expiring: 9327}]]
-                  - [[{Expiring: 9285}], [{Expiring: 9273}]]
-                  - [[{Expiring: 9250}], [{Expiring: 9234}]]
-                  - [[{Expiring: 9185}], [Absent]]
-            has_references: false
-          - trial: {plan: &101 {order: [A, B], pauses: [*38, *65], swaps_workers: false}, conditions: *72, is_replay: false}
-            run:
-              Ok:
-                plan: *101
-                fault: null
-                steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 965f2c1e5bdb48348af\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "965f2c1e5bdb48348af7851fdce82fa1", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *25
-                - *26
-                - *27
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 1d9e4a9646cf44f5adb\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1d9e4a9646cf44f5adb8e839e5fe8ec1", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *79
-                - {slot: A, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1d9e4a9646cf44f5adb\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - *89
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 965f2c1e5bdb48348af\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "965f2c1e5bdb48348af7851fdce82fa1"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - *80
-                - *81
-                - {slot: B, statement: *8, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1d9e4a9646cf44f5adb\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - *30
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 1d9e4a9646cf44f5adb\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "1d9e4a9646cf44f5adb8e839e5fe8ec1"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 6}, {Answered: 7}, {Answered: 5}, {Answered: 8}, {Ended: A}, {Answered: 9}, {Paused: 10}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: B}]
-                trace:
-                - *36
-                - *37
-                - *74
-                - *102
-                - *103
-                - *104
-                - *92
-                - *93
-                - *84
-                - *94
-                - [{id: *65, position: 1, pauses_before: 2, is_uncontended: true}, 10]
-                - [{id: *66, position: 1, pauses_before: 2, is_uncontended: true}, 11]
-                - [&107 {id: *12, position: 1, pauses_before: 2, is_uncontended: true}, 12]
-                - [&108 {id: *13, position: 1, pauses_before: 2, is_uncontended: true}, 13]
-                reached: 2
-                exchanges: *99
-                endings: *100
-                logs: {}
-                state:
-                  clock: {start: 1798793257.8201826, length: 1.6276142597198486}
-                  changes:
-                  - *20
-                  - *21
-                  - {table: *22, row: ["20", "1"], count: 1}
-                  calls: []
-                  violation: null
-                  keys: []
-                  expired_keys: []
-                  ports: *23
-                  delay_queues: []
-                  has_unread_keys: false
-                lock_watch:
-                  conditions: *72
-                  states:
-                  - [[Absent], [{Expiring: 2997}]]
-                  - [[{Expiring: 9813}], [{Expiring: 9805}]]
-                  - [[{Expiring: 9784}], [{Expiring: 9733}]]
-                  - [[Absent], [{Expiring: 3000}]]
-                  - [[{Expiring: 9874}], [{Expiring: 9863}]]
-                  - [[{Expiring: 9829}], [{Expiring: 9791}]]
-                  - [[{Expiring: 9729}], [{Expiring: 9675}]]
-                  - [[{Expiring: 9633}], [{Expiring: 9595}]]
-                  - [[{Expiring: 9566}], [{Expiring: 9507}]]
-                  - [[{Expiring: 9397}], [{Expiring: 9367}]]
-                  - [[{Expiring: 9354}], [{Expiring: 9309}]]
-                  - [[{Expiring: 9275}], [{Expiring: 9256}]]
-                  - [[{Expiring: 9220}], [{Expiring: 9197}]]
-                  - [[{Expiring: 9145}], [Absent]]
-            has_references: false
-          - trial: {plan: &105 {order: [A, B], pauses: [*17, *11], swaps_workers: false}, conditions: *72, is_replay: false}
-            run:
-              Ok:
-                plan: *105
-                fault: null
-                steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 5618d51115514c37ab1\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "5618d51115514c37ab10207c34f99bf7", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *25
-                - *26
-                - *27
-                - {slot: A, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "5618d51115514c37ab1\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "e860ffdeb23a4fa7bc3\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *28
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 5618d51115514c37ab1\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "5618d51115514c37ab10207c34f99bf7"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 31f0c77ef5f44fe9bd3\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "31f0c77ef5f44fe9bd36d36a89fcecf4", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 12100ef5b20644f29fa\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "12100ef5b20644f29fa266e65ee7c785", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *29
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item e860ffdeb23a4fa7bc3\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'e860ffdeb23a4fa7bc3147a06456b446'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *30
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 31f0c77ef5f44fe9bd3\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "31f0c77ef5f44fe9bd36d36a89fcecf4"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Paused: 6}, {LockExpired: A}, {Answered: 7}, {Paused: 8}, {Answered: 6}, {Ended: A}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Ended: B}]
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 12100ef5b20644f29fa\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "12100ef5b20644f29fa266e65ee7c785"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {LockExpired: A}, {Answered: 6}, {Waited: 7}, {Answered: 5}, {Answered: 7}, {Answered: 8}, {Ended: A}, {Answered: 9}, {Answered: 10}, {Ended: B}]
                 trace:
                 - *36
                 - *37
                 - *74
                 - *75
                 - *76
-                - *106
-                - [*55, 7]
-                - [{id: *17, position: 0, pauses_before: 2, is_uncontended: false}, 6]
-                - [{id: *11, position: 1, pauses_before: 2, is_uncontended: true}, 8]
-                - [*107, 9]
-                - [*108, 10]
-                reached: 2
+                - [*55, 6]
+                - [*79, 7]
+                - [*68, 5]
+                - &86 [{id: *17, position: 0, pauses_before: 1, is_uncontended: false}, 8]
+                - [&87 {id: *12, position: 1, pauses_before: 1, is_uncontended: true}, 9]
+                - [&88 {id: *13, position: 1, pauses_before: 1, is_uncontended: true}, 10]
+                reached: 1
                 exchanges: *33
                 endings: *34
                 logs: {}
                 state:
-                  clock: {start: 1798793259.545953, length: 1.3362059593200684}
+                  clock: {start: 1798831441.5047276, length: 0.6385667324066162}
+                  changes:
+                  - *20
+                  - *21
+                  - {table: *22, row: ["14", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *23
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *72
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9923}], [{Expiring: 9914}]], [[{Expiring: 9898}], [{Expiring: 9886}]], [[{Expiring: 9880}], [{Expiring: 9878}]], [[{Expiring: 9873}], [{Expiring: 9873}]], [[Absent], [{Expiring: 2988}]], [[{Expiring: 9895}], [{Expiring: 9876}]], [[{Expiring: 9828}], [{Expiring: 9823}]], [[{Expiring: 9808}], [{Expiring: 9792}]], &103 [[{Expiring: 9768}], [{Expiring: 9764}]], [[{Expiring: 9756}], [Absent]]]
+            has_references: false
+          - trial: {plan: &80 {order: [A, B], pauses: [*38], swaps_workers: false}, conditions: *72, is_replay: false}
+            run:
+              Ok:
+                plan: *80
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 8976ecfa86a147e9a38\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8976ecfa86a147e9a386193536a8be40", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *25
+                - *26
+                - *27
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 681edd439d804de38f4\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "681edd439d804de38f49e33035bda335", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *81
+                - {slot: A, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "681edd439d804de38f4\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - &91 {slot: A, statement: {Sql: [[ROLLBACK, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 8976ecfa86a147e9a38\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "8976ecfa86a147e9a386193536a8be40"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *82
+                - *83
+                - {slot: B, statement: *8, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "681edd439d804de38f4\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - *30
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 681edd439d804de38f4\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "681edd439d804de38f49e33035bda335"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 6}, {Answered: 7}, {Answered: 5}, {Answered: 8}, {Ended: A}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: B}]
+                trace:
+                - *36
+                - *37
+                - *74
+                - &105 [*55, 4]
+                - &106 [*79, 5]
+                - &107 [*84, 3]
+                - &94 [*85, 6]
+                - &95 [{id: {actor: A, label: 2093668477, occurrence: 0}, position: 0, pauses_before: 1, is_uncontended: true}, 7]
+                - *86
+                - &96 [{id: *64, position: 1, pauses_before: 1, is_uncontended: true}, 9]
+                - &97 [{id: *65, position: 1, pauses_before: 1, is_uncontended: true}, 10]
+                - &98 [{id: *66, position: 1, pauses_before: 1, is_uncontended: true}, 11]
+                - &99 [*87, 12]
+                - &100 [*88, 13]
+                reached: 1
+                exchanges: &101 [{slot: A, request: POST /recheck_before_commit, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>409 Conflict</title>\n<h1>Conflict</h1>\n<p>A conflict happened while processing the request. The resource might have been modified while the request was being processed.</p>\n"}, *71]
+                endings: &102 {A: *89, B: *19}
+                logs: {}
+                state:
+                  clock: {start: 1798831442.1777177, length: 0.4947834014892578}
+                  changes:
+                  - *20
+                  - *21
+                  - {table: *22, row: ["16", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *23
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *72
+                  states:
+                  - [[Absent], [{Expiring: 2999}]]
+                  - [[{Expiring: 9955}], [{Expiring: 9953}]]
+                  - [[{Expiring: 9952}], [{Expiring: 9947}]]
+                  - [[Absent], [{Expiring: 3000}]]
+                  - [[{Expiring: 9957}], [{Expiring: 9942}]]
+                  - [[{Expiring: 9920}], [{Expiring: 9898}]]
+                  - [[{Expiring: 9881}], [{Expiring: 9876}]]
+                  - [[{Expiring: 9858}], [{Expiring: 9853}]]
+                  - [[{Expiring: 9844}], [{Expiring: 9829}]]
+                  - [[{Expiring: 9805}], [{Expiring: 9792}]]
+                  - [[{Expiring: 9786}], [{Expiring: 9778}]]
+                  - [[{Expiring: 9757}], [{Expiring: 9749}]]
+                  - [[{Expiring: 9741}], [{Expiring: 9730}]]
+                  - [[{Expiring: 9725}], [Absent]]
+            has_references: true
+          - trial: {plan: *90, conditions: *72, is_replay: false}
+            run:
+              Ok:
+                plan: *90
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item bc5b7a36ed5342fc8a1\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'bc5b7a36ed5342fc8a1e1d9928f30de8', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *25
+                - *26
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item ace29009ad384eec90f\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ace29009ad384eec90f3586db02b740c', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *81
+                - *27
+                - {slot: A, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "ace29009ad384eec90f\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - *91
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item bc5b7a36ed5342fc8a1\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'bc5b7a36ed5342fc8a1e1d9928f30de8'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *82
+                - *83
+                - {slot: B, statement: *8, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "ace29009ad384eec90f\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - *30
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item ace29009ad384eec90f\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'ace29009ad384eec90f3586db02b740c'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {LockExpired: A}, {Answered: 3}, {Waited: 4}, {Answered: 2}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 4}, {Answered: 8}, {Ended: A}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: B}]
+                trace:
+                - *36
+                - *37
+                - *92
+                - [*79, 4]
+                - *93
+                - [*84, 5]
+                - *94
+                - *95
+                - *86
+                - *96
+                - *97
+                - *98
+                - *99
+                - *100
+                reached: 1
+                exchanges: *101
+                endings: *102
+                logs: {}
+                state:
+                  clock: {start: 1798831443.1663237, length: 0.5429484844207764}
+                  changes:
+                  - *20
+                  - *21
+                  - {table: *22, row: ["19", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *23
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *72
+                  states:
+                  - [[Absent], [{Expiring: 3000}]]
+                  - [[{Expiring: 9926}], [{Expiring: 9921}]]
+                  - [[Absent], [{Expiring: 2997}]]
+                  - [[{Expiring: 9932}], [{Expiring: 9916}]]
+                  - [[{Expiring: 9893}], [{Expiring: 9877}]]
+                  - [[{Expiring: 9860}], [{Expiring: 9851}]]
+                  - [[{Expiring: 9839}], [{Expiring: 9832}]]
+                  - [[{Expiring: 9796}], [{Expiring: 9792}]]
+                  - [[{Expiring: 9785}], [{Expiring: 9775}]]
+                  - *103
+                  - [[{Expiring: 9753}], [{Expiring: 9737}]]
+                  - [[{Expiring: 9729}], [{Expiring: 9724}]]
+                  - [[{Expiring: 9712}], [{Expiring: 9696}]]
+                  - [[{Expiring: 9685}], [Absent]]
+            has_references: false
+          - trial: {plan: &104 {order: [A, B], pauses: [*38, *65], swaps_workers: false}, conditions: *72, is_replay: false}
+            run:
+              Ok:
+                plan: *104
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item ec2b998683bb48479f7\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ec2b998683bb48479f74870d7414481b', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *25
+                - *26
+                - *27
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 4028337fbd094931b5f\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "4028337fbd094931b5f3a077320beadc", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *81
+                - {slot: A, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "4028337fbd094931b5f\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - *91
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item ec2b998683bb48479f7\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'ec2b998683bb48479f74870d7414481b'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *82
+                - *83
+                - {slot: B, statement: *8, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "4028337fbd094931b5f\u2026"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - *30
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 4028337fbd094931b5f\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "4028337fbd094931b5f3a077320beadc"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 6}, {Answered: 7}, {Answered: 5}, {Answered: 8}, {Ended: A}, {Answered: 9}, {Paused: 10}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: B}]
+                trace:
+                - *36
+                - *37
+                - *74
+                - *105
+                - *106
+                - *107
+                - *94
+                - *95
+                - *86
+                - *96
+                - [{id: *65, position: 1, pauses_before: 2, is_uncontended: true}, 10]
+                - [{id: *66, position: 1, pauses_before: 2, is_uncontended: true}, 11]
+                - [*108, 12]
+                - [*109, 13]
+                reached: 2
+                exchanges: *101
+                endings: *102
+                logs: {}
+                state:
+                  clock: {start: 1798831443.7596478, length: 0.49230051040649414}
                   changes:
                   - *20
                   - *21
@@ -691,7 +678,143 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *72
-                  states: [[[Absent], [{Expiring: 2984}]], [[{Expiring: 9808}], [{Expiring: 9769}]], [[{Expiring: 9746}], [{Expiring: 9722}]], [[{Expiring: 9689}], [{Expiring: 9659}]], [[{Expiring: 9610}], [{Expiring: 9592}]], [[{Expiring: 9538}], [{Expiring: 9528}]], [[Absent], [{Expiring: 2985}]], [[{Expiring: 9877}], [{Expiring: 9868}]], [[{Expiring: 9816}], [{Expiring: 9790}]], [[{Expiring: 9776}], [{Expiring: 9759}]], [[{Expiring: 9719}], [Absent]]]
+                  states:
+                  - [[Absent], [{Expiring: 3000}]]
+                  - [[{Expiring: 9942}], [{Expiring: 9926}]]
+                  - [[{Expiring: 9922}], [{Expiring: 9914}]]
+                  - [[Absent], [{Expiring: 2999}]]
+                  - [[{Expiring: 9943}], [{Expiring: 9938}]]
+                  - [[{Expiring: 9922}], [{Expiring: 9910}]]
+                  - [[{Expiring: 9896}], [{Expiring: 9890}]]
+                  - [[{Expiring: 9878}], [{Expiring: 9875}]]
+                  - [[{Expiring: 9862}], [{Expiring: 9861}]]
+                  - [[{Expiring: 9833}], [{Expiring: 9826}]]
+                  - [[{Expiring: 9819}], [{Expiring: 9810}]]
+                  - [[{Expiring: 9809}], [{Expiring: 9809}]]
+                  - [[{Expiring: 9799}], [{Expiring: 9790}]]
+                  - [[{Expiring: 9783}], [Absent]]
+            has_references: false
+          - trial: {plan: *90, conditions: &112 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Timeout}}, is_replay: false}
+            run:
+              Ok:
+                plan: *90
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 443ca25a59a24f7e8e7\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "443ca25a59a24f7e8e7bb991514c5aab", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *25
+                - *26
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 8c13244af7ff4b479ab\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8c13244af7ff4b479abeaec5f636bdc6", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *27
+                - {slot: A, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "443ca25a59a24f7e8e7\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - *28
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 443ca25a59a24f7e8e7\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "443ca25a59a24f7e8e7bb991514c5aab"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *110
+                trace: *111
+                reached: 1
+                exchanges: *61
+                endings: *62
+                logs: {}
+                state:
+                  clock: {start: 1798831444.3981228, length: 0.2993910312652588}
+                  changes:
+                  - *20
+                  - *21
+                  - {table: *22, row: ["22", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *23
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *112
+                  states: [[[Absent], [{Expiring: 2998}]], [[{Expiring: 9938}], [{Expiring: 9920}]], [[{Expiring: 15989}], [{Expiring: 15988}]], [[{Expiring: 15974}], [{Expiring: 15965}]], [[{Expiring: 15962}], [{Expiring: 15961}]], [[{Expiring: 15958}], [{Expiring: 15957}]], [[{Expiring: 15950}], [{Expiring: 15949}]], [[{Expiring: 15940}], [Absent]]]
+            has_references: false
+          - trial: {plan: *90, conditions: &113 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Error}}, is_replay: false}
+            run:
+              Ok:
+                plan: *90
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item c17759e2f4284d00830\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c17759e2f4284d008304be28f3cdab0a', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *25
+                - *26
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item fbd73bf009c542df82e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'fbd73bf009c542df82e29e7506c4c493', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Error: {message: locklab_source_probe, conflict: null}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: Reject, overlaps_job: false, follows_response: false}
+                - *27
+                - {slot: A, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "c17759e2f4284d00830\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - *28
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c17759e2f4284d00830\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c17759e2f4284d008304be28f3cdab0a'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *110
+                trace: *111
+                reached: 1
+                exchanges: &114
+                - *40
+                - slot: B
+                  request: POST /recheck_before_commit
+                  status: 500
+                  location: null
+                  is_dropped: false
+                  is_graphql: false
+                  sets_cookie: false
+                  body: !bytes "<!doctype html>\n<html lang=en>\n<title>500 Internal Server Error</title>\n<h1>Internal Server Error</h1>\n<p>The server encountered an internal error and was unable to complete your request. Either the server is overloaded or there is an error in the application.</p>\n"
+                endings: &115 {A: *19, B: {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 500\n"}}
+                logs:
+                  B: "[2027-01-01 19:24:04,996] ERROR in app: Exception on /recheck_before_commit [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 194, in recheck_before_commit\n    with lease() as token:\n  File \"/usr/lib/python3.11/contextlib.py\", line 137, in __enter__\n    return next(self.gen)\n           ^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 86, in lease\n    token = acquire(ttl)\n            ^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 76, in acquire\n    require(store.set(KEY, token, nx=True, ex=ttl))\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1437, in read_response\n    raise response\nredis.exceptions.ResponseError: REJECTED locklab_source_probe\n127.0.0.1 - - [01/Jan/2027 19:24:05] \"\e[35m\e[1mPOST /recheck_before_commit HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798831444.7782757, length: 0.5144398212432861}
+                  changes:
+                  - *20
+                  - *21
+                  - {table: *22, row: ["23", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *23
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *113
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9940}], [{Expiring: 9932}]], [[{Expiring: 15988}], [{Expiring: 15988}]], [[{Expiring: 15921}], [{Expiring: 15917}]], [[{Expiring: 15912}], [{Expiring: 15907}]], [[{Expiring: 15900}], [{Expiring: 15900}]], [[{Expiring: 15896}], [{Expiring: 15896}]], [[{Expiring: 15892}], [Absent]]]
+            has_references: false
+          - trial: {plan: *90, conditions: &116 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Disconnect}}, is_replay: false}
+            run:
+              Ok:
+                plan: *90
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 599b55c33bdd4dac98d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "599b55c33bdd4dac98d2dc38cb652d09", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *25
+                - *26
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 352e03254b5d443cb5f\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "352e03254b5d443cb5fd946ad76effdc", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
+                - *27
+                - {slot: A, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "599b55c33bdd4dac98d\u2026"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - *28
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 599b55c33bdd4dac98d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "599b55c33bdd4dac98d2dc38cb652d09"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *110
+                trace: *111
+                reached: 1
+                exchanges: *114
+                endings: *115
+                logs:
+                  B: "[2027-01-01 19:24:05,696] ERROR in app: Exception on /recheck_before_commit [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 194, in recheck_before_commit\n    with lease() as token:\n  File \"/usr/lib/python3.11/contextlib.py\", line 137, in __enter__\n    return next(self.gen)\n           ^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 86, in lease\n    token = acquire(ttl)\n            ^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 76, in acquire\n    require(store.set(KEY, token, nx=True, ex=ttl))\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 132, in call_with_retry\n    raise error\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1407, in read_response\n    response = self._parser.read_response(\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 238, in read_response\n    self.read_from_socket(timeout=timeout)\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 194, in read_from_socket\n    raise ConnectionError(SERVER_CLOSED_CONNECTION_ERROR)\nredis.exceptions.ConnectionError: Connection closed by server.\n127.0.0.1 - - [01/Jan/2027 19:24:05] \"\e[35m\e[1mPOST /recheck_before_commit HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798831445.3628, length: 0.6192221641540527}
+                  changes:
+                  - *20
+                  - *21
+                  - {table: *22, row: ["24", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *23
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *116
+                  states: [[[Absent], [{Expiring: 2992}]], [[{Expiring: 9924}], [{Expiring: 9907}]], [[{Expiring: 15980}], [{Expiring: 15959}]], [[{Expiring: 15927}], [{Expiring: 15920}]], [[{Expiring: 15918}], [{Expiring: 15912}]], [[{Expiring: 15911}], [{Expiring: 15909}]], [[{Expiring: 15907}], [{Expiring: 15896}]], [[{Expiring: 15875}], [Absent]]]
             has_references: false
         sources:
           "0":

@@ -8,22 +8,22 @@ Checked:
     progress: {coverage: {run: [1, 0], missed: [0, 0], pending: [5, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
     evidence:
-      serial: &24
+      serial: &25
       - plan: &13 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET lock 723c5724210941aaad5\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "723c5724210941aaad50c83b45102ea8", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET lock 73cd1e65b2c14ea8a2d\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "73cd1e65b2c14ea8a2d6d056a268e18b", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &14 {slot: A, statement: &1 {Redis: {name: GET, text: GET sold, arguments: [!bytes 'sold'], keys: [[GET, !bytes 'sold']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: nil}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold 723c5724210941aaad5\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes "723c5724210941aaad50c83b45102ea8"], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold 73cd1e65b2c14ea8a2d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes "73cd1e65b2c14ea8a2d6d056a268e18b"], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &15 {slot: A, statement: &2 {Redis: {name: DEL, text: DEL lock, arguments: [!bytes 'lock'], keys: [[DEL, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: SET, text: "SET lock ed60f861a9b0413c84f\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes 'ed60f861a9b0413c84f69d9981946013', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET lock f31c8b8e6c7244ab804\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes 'f31c8b8e6c7244ab804d70dabbbb819c', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &16 {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &17 {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: &18 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}]
         trace: &19
-        - &22 [&28 {id: &6 {actor: A, label: 3305811913, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &23 [&45 {id: &7 {actor: A, label: 2459204372, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - [&54 {id: &21 {actor: A, label: 704269928, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - &28 [&23 {id: &6 {actor: A, label: 3305811913, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &39 [&24 {id: &7 {actor: A, label: 2459204372, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &40 [{id: &21 {actor: A, label: 704269928, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
         - [{id: &8 {actor: A, label: 803285958, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
         - [{id: &3 {actor: B, label: 3305811913, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
         - [{id: &4 {actor: B, label: 2459204372, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
@@ -33,41 +33,41 @@ Checked:
         endings: &20 {A: &10 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: &9 {has_succeeded: false, exit: {Code: 1}, stdout: "", stderr: ""}}
         logs: {}
         state:
-          clock: {start: 1798793735.277468, length: 7.180848121643066}
+          clock: {start: 1798831749.734613, length: 3.7928054332733154}
           changes: []
           calls: []
           violation: null
           keys: []
           key_changes: &11 [{key: [0, !bytes 'sold'], old: null, new: "1", has_ttl: false}]
           expired_keys: []
-          ports: &12 [14859, 15436, 21323, 29259, 33891, 34349, 34601, 34929, 36019, 36961, 37281, 37731, 38613, 38673, 38933, 39617, 40439, 42283, 42323, 43357, 43567, 44969]
+          ports: &12 [15002, 16108, 20507, 23019, 32989, 33353, 33895, 34995, 35023, 35827, 36899, 38521, 39171, 41165, 41415, 42615, 42777, 43561, 43831, 44153, 44701, 45803]
           delay_queues: []
           has_unread_keys: false
       - plan: {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: B, statement: {Redis: {name: SET, text: "SET lock 365ed876dfa44bad948\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "365ed876dfa44bad948804ef107384df", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - &33 {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: nil}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold 365ed876dfa44bad948\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes "365ed876dfa44bad948804ef107384df"], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - &34 {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: SET, text: "SET lock 0988c61d682b471bb22\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "0988c61d682b471bb22cda1cefcfefbb", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - &32 {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &27 {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET lock 970a9929d1f4420089a\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "970a9929d1f4420089a8602b7073df46", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: nil}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold 970a9929d1f4420089a\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes "970a9929d1f4420089a8602b7073df46"], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET lock 2a52ccf84dd44c789af\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "2a52ccf84dd44c789afa7cf2d36b7621", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &22 {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}]
         trace:
         - [{id: *3, position: 0, pauses_before: 0, is_uncontended: false}, 0]
         - [{id: *4, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - [{id: &37 {actor: B, label: 704269928, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [{id: &33 {actor: B, label: 704269928, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
         - [{id: *5, position: 0, pauses_before: 0, is_uncontended: false}, 3]
         - [{id: *6, position: 1, pauses_before: 0, is_uncontended: true}, 4]
         - [{id: *7, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         - [{id: *8, position: 1, pauses_before: 0, is_uncontended: true}, 6]
         reached: 0
         exchanges: []
-        endings: &40 {A: *9, B: *10}
+        endings: &36 {A: *9, B: *10}
         logs: {}
         state:
-          clock: {start: 1798793742.5312529, length: 7.3466880321502686}
+          clock: {start: 1798831753.556583, length: 4.012215852737427}
           changes: []
           calls: []
           violation: null
@@ -80,11 +80,11 @@ Checked:
       - plan: *13
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET lock f1d1815dc1fd41ce9e8\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes 'f1d1815dc1fd41ce9e89fec665a2125b', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET lock ce696c5877ed45afadf\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes 'ce696c5877ed45afadf8fba215f23584', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *14
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold f1d1815dc1fd41ce9e8\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes 'f1d1815dc1fd41ce9e89fec665a2125b'], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold ce696c5877ed45afadf\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes 'ce696c5877ed45afadf8fba215f23584'], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *15
-        - {slot: B, statement: {Redis: {name: SET, text: "SET lock 776d3f41c12b46138f0\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "776d3f41c12b46138f0089fa96164124", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET lock e21a534d64184d5299f\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes 'e21a534d64184d5299f05eaff015f32a', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *16
         - *17
         events: *18
@@ -94,7 +94,7 @@ Checked:
         endings: *20
         logs: {}
         state:
-          clock: {start: 1798793725.9446516, length: 9.273163080215454}
+          clock: {start: 1798831745.2926009, length: 4.368202447891235}
           changes: []
           calls: []
           violation: null
@@ -108,27 +108,27 @@ Checked:
       entries:
       - Schedule:
           run:
-            plan: &42 {order: [A, B], pauses: [*21], swaps_workers: false}
+            plan: &41 {order: [A, B], pauses: [*21], swaps_workers: false}
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET lock 8a798ac6f1184d61aa5\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "8a798ac6f1184d61aa5f748c9d6e1183", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - *14
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold 8a798ac6f1184d61aa5\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes "8a798ac6f1184d61aa5f748c9d6e1183"], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Redis: {name: SET, text: "SET lock f765fc5c64c44514a89\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes 'f765fc5c64c44514a899a6a9da058722', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-            - *15
-            events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Answered: 4}, {Ended: A}]
-            trace:
+            - {slot: B, statement: {Redis: {name: SET, text: "SET lock 5e3c9764fec246959fa\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "5e3c9764fec246959fab8ddfd8b8f78d", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: nil}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET lock 7046dc7d3912423ea23\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "7046dc7d3912423ea23725731a815b92", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - &56 {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold 7046dc7d3912423ea23\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes "7046dc7d3912423ea23725731a815b92"], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *22
-            - *23
-            - [&29 {id: *3, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [&30 {id: *21, position: 0, pauses_before: 1, is_uncontended: true}, 2]
-            - &31 [&39 {id: *8, position: 0, pauses_before: 1, is_uncontended: true}, 4]
+            events: &57 [{Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 0}, {Ended: B}, {Answered: 3}, {Answered: 4}, {Ended: A}]
+            trace: &58
+            - [*23, 1]
+            - [*24, 2]
+            - [&29 {id: *3, position: 1, pauses_before: 1, is_uncontended: false}, 0]
+            - &30 [&47 {id: *21, position: 0, pauses_before: 1, is_uncontended: true}, 3]
+            - &31 [&35 {id: *8, position: 0, pauses_before: 1, is_uncontended: true}, 4]
             reached: 1
             exchanges: []
             endings: *20
             logs: {}
             state:
-              clock: {start: 1798793749.9825199, length: 4.804811000823975}
+              clock: {start: 1798831757.6135871, length: 2.367540121078491}
               changes: []
               calls: []
               violation: null
@@ -143,11 +143,11 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: [[late-release, 0, {window_end: null, sources: &57 {was_tried: true, traces: [[*8, [{file: redis_shop.py, line: 30, function: null, is_package: false}]]], naming_table: []}, fix: Untried}]]
+    follow_ups: [[late-release, 0, {window_end: null, sources: &64 {was_tried: true, traces: [[*8, [{file: redis_shop.py, line: 30, function: null, is_package: false}]]], naming_table: []}, fix: Untried}]]
     locks:
     - operations: [null, false]
       baseline:
-        serial: *24
+        serial: *25
         order_varies: false
         entries: []
       evidence:
@@ -155,18 +155,19 @@ Checked:
           holder: A
           keys: [[0, !bytes 'lock']]
           are_known: false
+          denied: [0]
           runs:
-          - trial: {plan: *13, conditions: &25 {keys: [[0, !bytes 'lock']], expiring: [], is_real_time: false}, is_replay: false}
+          - trial: {plan: *13, conditions: &26 {keys: [[0, !bytes 'lock']], expiring: [], is_real_time: false}, is_replay: false}
             run:
               Ok:
                 plan: *13
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET lock b1bfc32730a84442b10\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes 'b1bfc32730a84442b10d1c989c7b7612', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET lock 1a7ef4ae4d2146afac2\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "1a7ef4ae4d2146afac203c9544c59263", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *14
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold b1bfc32730a84442b10\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes 'b1bfc32730a84442b10d1c989c7b7612'], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold 1a7ef4ae4d2146afac2\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes "1a7ef4ae4d2146afac203c9544c59263"], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *15
-                - {slot: B, statement: {Redis: {name: SET, text: "SET lock a0c0f02a8f194920ba8\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes 'a0c0f02a8f194920ba8d47ef44b83026', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET lock b0e08c2fb6f44023bde\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes 'b0e08c2fb6f44023bdeb40e56447e64f', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *16
                 - *17
                 events: *18
@@ -176,7 +177,7 @@ Checked:
                 endings: *20
                 logs: {}
                 state:
-                  clock: {start: 1798793754.9364088, length: 7.323336124420166}
+                  clock: {start: 1798831760.00512, length: 4.681188344955444}
                   changes: []
                   calls: []
                   violation: null
@@ -187,33 +188,33 @@ Checked:
                   delay_queues: []
                   has_unread_keys: false
                 lock_watch:
-                  conditions: *25
-                  states: [[[Absent], [{Expiring: 89999}]], [[{Expiring: 89975}], [{Expiring: 89948}]], [[{Expiring: 89935}], [{Expiring: 89895}]], [[{Expiring: 89878}], [Absent]], [[Absent], [{Expiring: 89963}]], [[{Expiring: 89952}], [{Expiring: 89924}]], [[{Expiring: 89884}], [Absent]]]
+                  conditions: *26
+                  states: [[[Absent], [{Expiring: 90000}]], [[{Expiring: 89983}], [{Expiring: 89982}]], [[{Expiring: 89978}], [{Expiring: 89973}]], [[{Expiring: 89965}], [Absent]], [[Absent], [{Expiring: 89986}]], [[{Expiring: 89974}], [{Expiring: 89973}]], [[{Expiring: 89972}], [Absent]]]
             has_references: false
-          - trial: {plan: &26 {order: [A, B], pauses: [*7], swaps_workers: false}, conditions: *25, is_replay: false}
+          - trial: {plan: &27 {order: [A, B], pauses: [*7], swaps_workers: false}, conditions: *26, is_replay: false}
             run:
               Ok:
-                plan: *26
+                plan: *27
                 fault: null
                 steps:
-                - {slot: B, statement: {Redis: {name: SET, text: "SET lock d537b27d58ad456bb71\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes 'd537b27d58ad456bb713104bf95ca2fc', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: nil}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: SET, text: "SET lock 03f88ca5b3124491be8\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "03f88ca5b3124491be8d10ee7c2b23b5", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - &43 {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold 03f88ca5b3124491be8\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes "03f88ca5b3124491be8d10ee7c2b23b5"], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *27
-                events: [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Ended: B}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}]
+                - {slot: A, statement: {Redis: {name: SET, text: "SET lock b3f5e47ca37a4e749a7\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes 'b3f5e47ca37a4e749a7bb025e2a3ed10', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *14
+                - {slot: B, statement: {Redis: {name: SET, text: "SET lock 479b8a5b08514d4a999\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "479b8a5b08514d4a999533ae66352ba8", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold b3f5e47ca37a4e749a7\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes 'b3f5e47ca37a4e749a7bb025e2a3ed10'], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *15
+                events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Ended: B}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Ended: A}]
                 trace:
-                - &35 [*28, 1]
-                - &36 [*29, 0]
-                - &38 [{id: *7, position: 0, pauses_before: 1, is_uncontended: true}, 2]
-                - &49 [*30, 3]
+                - *28
+                - &32 [*29, 2]
+                - &34 [{id: *7, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+                - *30
                 - *31
                 reached: 1
                 exchanges: []
                 endings: *20
                 logs: {}
                 state:
-                  clock: {start: 1798793762.285754, length: 5.5532450675964355}
+                  clock: {start: 1798831764.7331803, length: 2.796356678009033}
                   changes: []
                   calls: []
                   violation: null
@@ -224,37 +225,37 @@ Checked:
                   delay_queues: []
                   has_unread_keys: false
                 lock_watch:
-                  conditions: *25
-                  states: [[[Absent], [{Expiring: 90000}]], [[{Expiring: 89995}], [{Expiring: 89988}]], [[{Expiring: 89157}], [{Expiring: 89131}]], [[{Expiring: 89105}], [{Expiring: 89105}]], [[{Expiring: 89096}], [Absent]]]
+                  conditions: *26
+                  states: [[[Absent], [{Expiring: 89995}]], [[{Expiring: 89835}], [{Expiring: 89831}]], [[{Expiring: 89383}], [{Expiring: 89382}]], [[{Expiring: 89374}], [{Expiring: 89373}]], [[{Expiring: 89363}], [Absent]]]
             has_references: false
-          - trial: {plan: *26, conditions: &41 {keys: [[0, !bytes 'lock']], expiring: [0], is_real_time: false}, is_replay: false}
+          - trial: {plan: *27, conditions: &37 {keys: [[0, !bytes 'lock']], expiring: [0], is_real_time: false}, is_replay: false}
             run:
               Ok:
-                plan: *26
+                plan: *27
                 fault: null
                 steps:
-                - {slot: B, statement: {Redis: {name: SET, text: "SET lock b6db6910dd0d4b3885b\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes 'b6db6910dd0d4b3885bbcaeac1e682a8', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: SET, text: "SET lock 925b92a184c043a0bc5\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "925b92a184c043a0bc5bf576810a3ab2", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET lock 0db1d71fc5ba48c9a81\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "0db1d71fc5ba48c9a810f2225d30c0b9", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET lock fcf886cfef794836adf\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes 'fcf886cfef794836adf10fd54da5ec80', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - &42 {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold fcf886cfef794836adf\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes 'fcf886cfef794836adf10fd54da5ec80'], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *17
+                - &43 {slot: A, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                events: [{Answered: 0}, {Paused: 1}, {LockExpired: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 1}, {Answered: 6}, {Ended: A}]
+                trace:
+                - *28
                 - *32
-                - *33
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold b6db6910dd0d4b3885b\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes 'b6db6910dd0d4b3885bbcaeac1e682a8'], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - [&44 {id: *4, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+                - [&45 {id: *33, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+                - [&46 {id: *5, position: 1, pauses_before: 1, is_uncontended: false}, 5]
                 - *34
-                - &44 {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                events: [{Answered: 1}, {Paused: 2}, {LockExpired: A}, {Answered: 0}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 2}, {Answered: 6}, {Ended: A}]
-                trace:
-                - *35
-                - *36
-                - [&46 {id: *4, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-                - [&47 {id: *37, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-                - [&48 {id: *5, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-                - *38
-                - [*39, 6]
+                - [*35, 6]
                 reached: 1
                 exchanges: []
-                endings: *40
+                endings: *36
                 logs: {}
                 state:
-                  clock: {start: 1798793767.8711727, length: 4.591913223266602}
+                  clock: {start: 1798831767.5612314, length: 2.293083429336548}
                   changes: []
                   calls: []
                   violation: null
@@ -265,82 +266,123 @@ Checked:
                   delay_queues: []
                   has_unread_keys: false
                 lock_watch:
-                  conditions: *41
-                  states: [[[Absent], [{Expiring: 89992}]], [[Absent], [{Expiring: 89999}]], [[{Expiring: 89994}], [{Expiring: 89993}]], [[{Expiring: 89985}], [{Expiring: 89977}]], [[{Expiring: 89972}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  conditions: *37
+                  states: [[[Absent], [{Expiring: 89999}]], [[Absent], [{Expiring: 90000}]], &63 [[{Expiring: 89998}], [{Expiring: 89998}]], [[{Expiring: 89993}], [{Expiring: 89989}]], [[{Expiring: 89987}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
-          - trial: {plan: *42, conditions: *41, is_replay: false}
+          - trial: {plan: &38 {order: [A, B], pauses: [*8, *4], swaps_workers: false}, conditions: *37, is_replay: false}
             run:
               Ok:
-                plan: *42
+                plan: *38
                 fault: null
                 steps:
-                - {slot: B, statement: {Redis: {name: SET, text: "SET lock 91a74ce90a704767aba\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "91a74ce90a704767aba84ca614a7c9e8", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: SET, text: "SET lock 15000505d009454dadf\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "15000505d009454dadf29e346e86495b", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *43
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold 15000505d009454dadf\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes "15000505d009454dadf29e346e86495b"], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - *33
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold 91a74ce90a704767aba\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes "91a74ce90a704767aba84ca614a7c9e8"], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *34
-                - *44
-                events: [{Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 0}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}, {Answered: 3}, {Answered: 7}, {Ended: A}]
-                trace:
-                - *35
-                - &53 [*45, 2]
-                - *36
-                - &51 [*46, 4]
-                - [*47, 5]
-                - [*48, 6]
-                - *49
-                - [*39, 7]
-                reached: 1
-                exchanges: []
-                endings: *40
-                logs: {}
-                state:
-                  clock: {start: 1798793772.4811985, length: 5.369285345077515}
-                  changes: []
-                  calls: []
-                  violation: null
-                  keys: []
-                  key_changes: *11
-                  expired_keys: []
-                  ports: *12
-                  delay_queues: []
-                  has_unread_keys: false
-                lock_watch:
-                  conditions: *41
-                  states: [[[Absent], [{Expiring: 89988}]], [[{Expiring: 89969}], [{Expiring: 89958}]], [[Absent], [{Expiring: 89956}]], [[{Expiring: 89938}], [{Expiring: 89906}]], [[{Expiring: 89875}], [{Expiring: 89848}]], [[{Expiring: 89823}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
-            has_references: false
-          - trial: {plan: &50 {order: [A, B], pauses: [*21, *37], swaps_workers: false}, conditions: *41, is_replay: false}
-            run:
-              Ok:
-                plan: *50
-                fault: null
-                steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET lock 80e7279eceda4c72a76\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "80e7279eceda4c72a768d4e97ab2579f", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET lock 6344cca2df464b2a85b\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "6344cca2df464b2a85b30d50610b2394", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *14
-                - {slot: B, statement: {Redis: {name: SET, text: "SET lock c7fe49809edb4611aab\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes 'c7fe49809edb4611aabe932ec421d5dc', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold 80e7279eceda4c72a76\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes "80e7279eceda4c72a768d4e97ab2579f"], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold c7fe49809edb4611aab\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes 'c7fe49809edb4611aabe932ec421d5dc'], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold 6344cca2df464b2a85b\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes "6344cca2df464b2a85b30d50610b2394"], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *15
-                - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                events: [{Answered: 0}, {Answered: 1}, {Paused: 3}, {LockExpired: A}, {Answered: 2}, {Answered: 4}, {Paused: 5}, {Answered: 3}, {Answered: 6}, {Ended: A}, {Answered: 5}, {Answered: 7}, {Ended: B}]
+                - {slot: B, statement: {Redis: {name: SET, text: "SET lock 5bcb0594a7a547c68e8\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "5bcb0594a7a547c68e8829254d687223", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *16
+                - &49 {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 4}, {Paused: 5}, {Answered: 3}, {Ended: A}, {Answered: 5}, {Answered: 6}, {Ended: B}]
                 trace:
-                - *22
-                - *23
-                - [*29, 2]
+                - *28
+                - *39
+                - *40
+                - [*29, 4]
+                - [&52 {id: *8, position: 0, pauses_before: 2, is_uncontended: false}, 3]
+                - [{id: *4, position: 1, pauses_before: 2, is_uncontended: true}, 5]
+                - [&53 {id: *5, position: 1, pauses_before: 2, is_uncontended: true}, 6]
+                reached: 2
+                exchanges: []
+                endings: *20
+                logs: {}
+                state:
+                  clock: {start: 1798831769.888778, length: 2.225555896759033}
+                  changes: []
+                  calls: []
+                  violation: null
+                  keys: []
+                  key_changes: *11
+                  expired_keys: []
+                  ports: *12
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *37
+                  states: [[[Absent], [{Expiring: 89999}]], [[{Expiring: 89995}], [{Expiring: 89995}]], [[{Expiring: 89991}], [{Expiring: 89990}]], [[Absent], [{Expiring: 89996}]], [[{Expiring: 89990}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+            has_references: false
+          - trial: {plan: *41, conditions: *37, is_replay: false}
+            run:
+              Ok:
+                plan: *41
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET lock d63e90c3887c42b9836\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes 'd63e90c3887c42b983616dde2fa84c5b', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *14
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold d63e90c3887c42b9836\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes 'd63e90c3887c42b983616dde2fa84c5b'], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET lock 5103239d91b14052b1d\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "5103239d91b14052b1d8b2eeb9c07673", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *42
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold 5103239d91b14052b1d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes "5103239d91b14052b1d8b2eeb9c07673"], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *17
+                - *43
+                events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {LockExpired: A}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}, {Answered: 2}, {Answered: 7}, {Ended: A}]
+                trace:
+                - *28
+                - *39
+                - &50 [*29, 3]
+                - &51 [*44, 4]
+                - [*45, 5]
+                - [*46, 6]
+                - &54 [*47, 2]
+                - [*35, 7]
+                reached: 1
+                exchanges: []
+                endings: *36
+                logs: {}
+                state:
+                  clock: {start: 1798831772.137624, length: 2.283038854598999}
+                  changes: []
+                  calls: []
+                  violation: null
+                  keys: []
+                  key_changes: *11
+                  expired_keys: []
+                  ports: *12
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *37
+                  states: [[[Absent], [{Expiring: 90000}]], [[{Expiring: 89996}], [{Expiring: 89992}]], [[Absent], [{Expiring: 89998}]], [[{Expiring: 89993}], [{Expiring: 89990}]], [[{Expiring: 89983}], [{Expiring: 89974}]], [[{Expiring: 89972}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+            has_references: false
+          - trial: {plan: &48 {order: [A, B], pauses: [*21, *33], swaps_workers: false}, conditions: *37, is_replay: false}
+            run:
+              Ok:
+                plan: *48
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET lock 3d3b737319f24842a2c\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "3d3b737319f24842a2cfeefa2ef5c18e", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *14
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold 3d3b737319f24842a2c\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes "3d3b737319f24842a2cfeefa2ef5c18e"], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET lock be33db4a05fe4b56a91\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes 'be33db4a05fe4b56a91bc9e27bef81ed', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *42
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold be33db4a05fe4b56a91\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes 'be33db4a05fe4b56a91bc9e27bef81ed'], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *15
+                - *49
+                events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {LockExpired: A}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {Answered: 2}, {Answered: 6}, {Ended: A}, {Answered: 5}, {Answered: 7}, {Ended: B}]
+                trace:
+                - *28
+                - *39
+                - *50
                 - *51
-                - [{id: *21, position: 0, pauses_before: 2, is_uncontended: false}, 3]
-                - [&55 {id: *8, position: 0, pauses_before: 2, is_uncontended: false}, 6]
-                - [{id: *37, position: 1, pauses_before: 2, is_uncontended: true}, 5]
-                - [&56 {id: *5, position: 1, pauses_before: 2, is_uncontended: true}, 7]
+                - [{id: *21, position: 0, pauses_before: 2, is_uncontended: false}, 2]
+                - [*52, 6]
+                - [{id: *33, position: 1, pauses_before: 2, is_uncontended: true}, 5]
+                - [*53, 7]
                 reached: 2
                 exchanges: []
                 endings: {A: *9, B: *9}
                 logs: {}
                 state:
-                  clock: {start: 1798793777.9350414, length: 5.273399353027344}
+                  clock: {start: 1798831774.4493465, length: 2.0332016944885254}
                   changes: []
                   calls: []
                   violation: null
@@ -351,37 +393,33 @@ Checked:
                   delay_queues: []
                   has_unread_keys: false
                 lock_watch:
-                  conditions: *41
-                  states: [[[Absent], [{Expiring: 89954}]], [[{Expiring: 89905}], [{Expiring: 89899}]], [[Absent], [{Expiring: 89999}]], [[{Expiring: 89964}], [{Expiring: 89932}]], [[{Expiring: 89903}], [{Expiring: 89883}]], [[{Expiring: 89859}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  conditions: *37
+                  states: [[[Absent], [{Expiring: 90000}]], [[{Expiring: 89991}], [{Expiring: 89988}]], [[Absent], [{Expiring: 89999}]], [[{Expiring: 89992}], [{Expiring: 89991}]], [[{Expiring: 89990}], [{Expiring: 89988}]], [[{Expiring: 89979}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
-          - trial: {plan: &52 {order: [A, B], pauses: [*8, *4], swaps_workers: false}, conditions: *41, is_replay: false}
+          - trial: {plan: *41, conditions: &55 {keys: [[0, !bytes 'lock']], expiring: [], is_real_time: false, denial: {key: 0, failure: Timeout}}, is_replay: false}
             run:
               Ok:
-                plan: *52
+                plan: *41
                 fault: null
                 steps:
-                - {slot: B, statement: {Redis: {name: SET, text: "SET lock b145dc6374d840c1b67\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes 'b145dc6374d840c1b67eed7863bc4282', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: SET, text: "SET lock f37d80c743794cd19f2\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes 'f37d80c743794cd19f26c7865fe72a3e', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *43
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold f37d80c743794cd19f2\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes 'f37d80c743794cd19f26c7865fe72a3e'], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *27
-                - {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                events: [{Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {LockExpired: A}, {Answered: 0}, {Paused: 5}, {Answered: 4}, {Ended: A}, {Answered: 5}, {Answered: 6}, {Ended: B}]
-                trace:
-                - *35
-                - *53
-                - [*54, 3]
-                - *36
-                - [*55, 4]
-                - [{id: *4, position: 1, pauses_before: 2, is_uncontended: true}, 5]
-                - [*56, 6]
-                reached: 2
+                - {slot: A, statement: {Redis: {name: SET, text: "SET lock 79426167e93b418ca78\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "79426167e93b418ca7878c20f0badc54", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *14
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold 79426167e93b418ca78\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes "79426167e93b418ca7878c20f0badc54"], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET lock 223e4e1cf1e54eca953\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "223e4e1cf1e54eca953e6103d71a38d5", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *15
+                events: &60 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Answered: 4}, {Ended: A}]
+                trace: &61
+                - *28
+                - *39
+                - *50
+                - *54
+                - *31
+                reached: 1
                 exchanges: []
                 endings: *20
                 logs: {}
                 state:
-                  clock: {start: 1798793783.252287, length: 4.297755479812622}
+                  clock: {start: 1798831776.5402763, length: 1.8545637130737305}
                   changes: []
                   calls: []
                   violation: null
@@ -392,12 +430,88 @@ Checked:
                   delay_queues: []
                   has_unread_keys: false
                 lock_watch:
-                  conditions: *41
-                  states: [[[Absent], [{Expiring: 89995}]], [[{Expiring: 89989}], [{Expiring: 89988}]], [[{Expiring: 89976}], [{Expiring: 89971}]], [[Absent], [{Expiring: 89990}]], [[{Expiring: 89984}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  conditions: *55
+                  states: [[[Absent], [{Expiring: 89999}]], [[{Expiring: 89995}], [{Expiring: 89994}]], [[{Expiring: 89741}], [{Expiring: 89736}]], [[{Expiring: 89471}], [{Expiring: 89470}]], [[{Expiring: 89467}], [Absent]]]
+            has_references: false
+          - trial: {plan: *41, conditions: &59 {keys: [[0, !bytes 'lock']], expiring: [], is_real_time: false, denial: {key: 0, failure: Error}}, is_replay: false}
+            run:
+              Ok:
+                plan: *41
+                fault: null
+                steps:
+                - {slot: B, statement: {Redis: {name: SET, text: "SET lock f8cc64161fae45c899c\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes 'f8cc64161fae45c899c667602f6376a6', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Error: {message: locklab_source_probe, conflict: null}}, transaction: null, request: null, database: 0, is_poll: false, tampering: Reject, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET lock 2395de3fe709487eaaf\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "2395de3fe709487eaaf1cde19ac0b440", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *56
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold 2395de3fe709487eaaf\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes "2395de3fe709487eaaf1cde19ac0b440"], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *22
+                events: *57
+                trace: *58
+                reached: 1
+                exchanges: []
+                endings:
+                  A: *10
+                  B:
+                    has_succeeded: false
+                    exit: {Code: 1}
+                    stdout: ""
+                    stderr: "Traceback (most recent call last):\n  File \"/locklab/tests/fixtures/apps/locks/redis_shop.py\", line 26, in <module>\n    if not store.set(\"lock\", token, nx=True, ex=None if variant == \"no_ttl\" else 90):\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1437, in read_response\n    raise response\nredis.exceptions.ResponseError: REJECTED locklab_source_probe\n"
+                logs: {}
+                state:
+                  clock: {start: 1798831778.435278, length: 2.177786350250244}
+                  changes: []
+                  calls: []
+                  violation: null
+                  keys: []
+                  key_changes: *11
+                  expired_keys: []
+                  ports: *12
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *59
+                  states: [[[Absent], [{Expiring: 89996}]], [[{Expiring: 89989}], [{Expiring: 89989}]], [[{Expiring: 89969}], [{Expiring: 89968}]], [[{Expiring: 89696}], [{Expiring: 89687}]], [[{Expiring: 89676}], [Absent]]]
+            has_references: false
+          - trial: {plan: *41, conditions: &62 {keys: [[0, !bytes 'lock']], expiring: [], is_real_time: false, denial: {key: 0, failure: Disconnect}}, is_replay: false}
+            run:
+              Ok:
+                plan: *41
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET lock 67c00f3cf438453a866\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "67c00f3cf438453a8669306e963f2772", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *14
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 2 lock sold 67c00f3cf438453a866\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) ~= ARGV[1] then return 0 end return redis.call(''incr'', KEYS[2])', [50], !bytes 'lock', !bytes 'sold', !bytes "67c00f3cf438453a8669306e963f2772"], keys: [[EVAL, !bytes 'lock']], script_hash: d9660abdabf76c24081b1b8f56b705f0a8db440c, parts: [c8d76cabbd2068cd]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET lock 688abbee879b45a98b2\u2026 NX EX 90", arguments: [!bytes 'lock', !bytes "688abbee879b45a98b23b0ceed9d6187", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: null, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
+                - *15
+                events: *60
+                trace: *61
+                reached: 1
+                exchanges: []
+                endings:
+                  A: *10
+                  B:
+                    has_succeeded: false
+                    exit: {Code: 1}
+                    stdout: ""
+                    stderr: "Traceback (most recent call last):\n  File \"/locklab/tests/fixtures/apps/locks/redis_shop.py\", line 26, in <module>\n    if not store.set(\"lock\", token, nx=True, ex=None if variant == \"no_ttl\" else 90):\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 132, in call_with_retry\n    raise error\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1407, in read_response\n    response = self._parser.read_response(\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 238, in read_response\n    self.read_from_socket(timeout=timeout)\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 194, in read_from_socket\n    raise ConnectionError(SERVER_CLOSED_CONNECTION_ERROR)\nredis.exceptions.ConnectionError: Connection closed by server.\n"
+                logs: {}
+                state:
+                  clock: {start: 1798831780.6550877, length: 1.7428503036499023}
+                  changes: []
+                  calls: []
+                  violation: null
+                  keys: []
+                  key_changes: *11
+                  expired_keys: []
+                  ports: *12
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *62
+                  states: [[[Absent], [{Expiring: 89999}]], *63, [[{Expiring: 89800}], [{Expiring: 89798}]], [[{Expiring: 89484}], [{Expiring: 89482}]], [[{Expiring: 89479}], [Absent]]]
             has_references: false
         sources:
           "0": {was_tried: true, traces: [[*6, [{file: redis_shop.py, line: 26, function: null, is_package: false}]]], naming_table: []}
-          "5": *57
+          "3": *64
         failure: null
   unchecked: []
   independent: []

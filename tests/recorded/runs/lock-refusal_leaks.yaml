@@ -24,12 +24,12 @@ Checked:
       - plan: &19 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 3d317731569a42f8b0b\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "3d317731569a42f8b0b20d9be8bc7d81", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 15e8ad3384604e2b901\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "15e8ad3384604e2b90119909c747afab", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &20 {slot: A, statement: &2 {Sql: [[UPDATE items SET stock = stock - 1 WHERE id = $1 AND stock > 0, ["1"]]]}, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &21 {slot: A, statement: &5 {Sql: [[INSERT INTO orders (item) VALUES ($1), ["1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &22 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 3d317731569a42f8b0b\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "3d317731569a42f8b0b20d9be8bc7d81"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 84e9cce0f04b43f6856\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "84e9cce0f04b43f6856005677a682c72", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 15e8ad3384604e2b901\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "15e8ad3384604e2b90119909c747afab"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item f62e58243f2f475ab49\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'f62e58243f2f475ab49daa77583dea49', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &23 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: &6 {Written: {matched: 0, changed: 0}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &24 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &25 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}]
@@ -37,7 +37,7 @@ Checked:
         - &29 [{id: &10 {actor: A, label: 2982580327, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
         - &59 [{id: &11 {actor: A, label: 1729283829, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
         - &60 [{id: &30 {actor: A, label: 2716631783, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - &72 [{id: &12 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - &61 [{id: &12 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
         - [{id: &31 {actor: A, label: 3734284756, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
         - [{id: &7 {actor: B, label: 2982580327, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         - [{id: &8 {actor: B, label: 1729283829, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
@@ -47,7 +47,7 @@ Checked:
         endings: &28 {A: &14 {has_succeeded: true, exit: {Code: 0}, stdout: sold, stderr: ""}, B: &13 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 410\n"}}
         logs: {}
         state:
-          clock: {start: 1798793404.792148, length: 0.5406277179718018}
+          clock: {start: 1798831534.678102, length: 0.27234935760498047}
           changes:
           - &15
             table: &3 {name: items, columns: [&4 {name: id, is_key: true, data_type: "", is_generated: false}, {name: stock, is_key: false, data_type: "", is_generated: false}, {name: fence, is_key: false, data_type: "", is_generated: false}], quoted: public.items, is_view: false}
@@ -60,20 +60,20 @@ Checked:
           - {table: &17 {name: orders, columns: [*4, {name: item, is_key: false, data_type: "", is_generated: false}], quoted: public.orders, is_view: false}, row: ["2", "1"], count: 1}
           calls: []
           violation: null
-          keys: [[[0, !bytes 'shop:item'], "84e9cce0f04b43f6856005677a682c72"]]
+          keys: [[[0, !bytes 'shop:item'], f62e58243f2f475ab49daa77583dea49]]
           expired_keys: []
-          ports: &18 [19017, 22549, 24427, 28743, 33185, 33297, 34429, 35697, 36687, 37157, 38007, 38883, 39739, 41373, 42001, 42045, 43193, 44181, 44205, 44367, 44753, 45881]
+          ports: &18 [16844, 17316, 19583, 20746, 33643, 34065, 34113, 34347, 35453, 36149, 36283, 36709, 37059, 37121, 37387, 38613, 41999, 42183, 44037, 44673, 46011, 46835]
           delay_queues: []
           has_unread_keys: false
       - plan: &34 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item d68e73fe681d4622beb\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd68e73fe681d4622bebd9610bc827dca', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 3368e9af1f14422b846\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "3368e9af1f14422b84607d1770aa5fd3", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &35 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &36 {slot: B, statement: *5, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &37 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item d68e73fe681d4622beb\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'd68e73fe681d4622bebd9610bc827dca'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 343ee2a3d2624b21a8c\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "343ee2a3d2624b21a8cb8e36bef3b41e", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 3368e9af1f14422b846\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "3368e9af1f14422b84607d1770aa5fd3"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item b5be78171a914ef49d4\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'b5be78171a914ef49d48aaea4eb39bb4', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &38 {slot: A, statement: *2, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *6, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &39 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &40 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}]
@@ -91,14 +91,14 @@ Checked:
         endings: &43 {A: *13, B: *14}
         logs: {}
         state:
-          clock: {start: 1798793405.5009387, length: 0.4388542175292969}
+          clock: {start: 1798831534.9891865, length: 0.3015565872192383}
           changes:
           - *15
           - *16
           - {table: *17, row: ["3", "1"], count: 1}
           calls: []
           violation: null
-          keys: [[[0, !bytes 'shop:item'], "343ee2a3d2624b21a8cb8e36bef3b41e"]]
+          keys: [[[0, !bytes 'shop:item'], b5be78171a914ef49d48aaea4eb39bb4]]
           expired_keys: []
           ports: *18
           delay_queues: []
@@ -106,12 +106,12 @@ Checked:
       - plan: *19
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item dafb1efb8ded4c9abb3\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'dafb1efb8ded4c9abb3ecc9bca2a59e6', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 393fb6182f0c41a38a4\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "393fb6182f0c41a38a42f46f8b2e727b", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *20
         - *21
         - *22
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item dafb1efb8ded4c9abb3\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'dafb1efb8ded4c9abb3ecc9bca2a59e6'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 27136665f3194c528f7\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "27136665f3194c528f775998a8e2172a", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 393fb6182f0c41a38a4\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "393fb6182f0c41a38a42f46f8b2e727b"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item a968c8b13b564cceba1\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a968c8b13b564cceba174a2d299f3856', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *23
         - *24
         events: *25
@@ -121,14 +121,14 @@ Checked:
         endings: *28
         logs: {}
         state:
-          clock: {start: 1798793406.0323446, length: 0.5667169094085693}
+          clock: {start: 1798831535.332583, length: 0.30169010162353516}
           changes:
           - *15
           - *16
           - {table: *17, row: ["4", "1"], count: 1}
           calls: []
           violation: null
-          keys: [[[0, !bytes 'shop:item'], "27136665f3194c528f775998a8e2172a"]]
+          keys: [[[0, !bytes 'shop:item'], a968c8b13b564cceba174a2d299f3856]]
           expired_keys: []
           ports: *18
           delay_queues: []
@@ -140,18 +140,18 @@ Checked:
             plan: &45 {order: [A, B], pauses: [*11], swaps_workers: false}
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item c890bd7f9f3e41bca79\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c890bd7f9f3e41bca796e6e9d6f03a39', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 7ae3d7f6959f4f91893\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "7ae3d7f6959f4f9189326bf4cfa09506", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *20
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item e2826280187642e8946\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'e2826280187642e8946f183abdc34221', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 327282dfcc954992abe\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "327282dfcc954992abe6febc4744880e", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
             - *21
             - *22
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c890bd7f9f3e41bca79\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c890bd7f9f3e41bca796e6e9d6f03a39'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 7ae3d7f6959f4f91893\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "7ae3d7f6959f4f9189326bf4cfa09506"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             events: &46 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Ended: B}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}]
             trace: &47
             - *29
-            - &50 [&61 {id: *7, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - &50 [&62 {id: *7, position: 1, pauses_before: 1, is_uncontended: false}, 2]
             - &53 [{id: *11, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [&64 {id: *30, position: 0, pauses_before: 1, is_uncontended: true}, 3]
+            - [&66 {id: *30, position: 0, pauses_before: 1, is_uncontended: true}, 3]
             - [&54 {id: *12, position: 0, pauses_before: 1, is_uncontended: true}, 4]
             - [{id: *31, position: 0, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
@@ -159,7 +159,7 @@ Checked:
             endings: &49 {A: *14, B: {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
             logs: {}
             state:
-              clock: {start: 1798793406.7279983, length: 0.376617431640625}
+              clock: {start: 1798831535.6909094, length: 0.39043593406677246}
               changes:
               - *15
               - *16
@@ -187,12 +187,12 @@ Checked:
             plan: *34
             fault: null
             steps:
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item ecc67223fd1548b4a4e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ecc67223fd1548b4a4ea57c353f76bf5', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 60e3d7e92c6446788d8\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "60e3d7e92c6446788d889f52c88d2555", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *35
             - *36
             - *37
-            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item ecc67223fd1548b4a4e\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'ecc67223fd1548b4a4ea57c353f76bf5'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 4da211e8ee484e48b77\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "4da211e8ee484e48b774d863911504d7", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 60e3d7e92c6446788d8\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "60e3d7e92c6446788d889f52c88d2555"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 0aae6bc0023b4cfd98f\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "0aae6bc0023b4cfd98fbfdf6df7c5763", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *38
             - *39
             events: *40
@@ -202,14 +202,14 @@ Checked:
             endings: *43
             logs: {}
             state:
-              clock: {start: 1798793414.1498542, length: 0.5440025329589844}
+              clock: {start: 1798831539.5884814, length: 0.25223803520202637}
               changes:
               - *15
               - *16
-              - {table: *17, row: ["15", "1"], count: 1}
+              - {table: *17, row: ["16", "1"], count: 1}
               calls: []
               violation: null
-              keys: [[[0, !bytes 'shop:item'], "4da211e8ee484e48b774d863911504d7"]]
+              keys: [[[0, !bytes 'shop:item'], "0aae6bc0023b4cfd98fbfdf6df7c5763"]]
               expired_keys: []
               ports: *18
               delay_queues: []
@@ -219,6 +219,7 @@ Checked:
           holder: A
           keys: [[0, !bytes 'shop:item']]
           are_known: false
+          denied: [0]
           runs:
           - trial: {plan: *19, conditions: &44 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false}, is_replay: false}
             run:
@@ -226,12 +227,12 @@ Checked:
                 plan: *19
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item cc4f8915a4464832a97\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'cc4f8915a4464832a970eb3f9178ce74', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item eb10e094de544c32852\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'eb10e094de544c32852e647da4d22872', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *20
                 - *21
                 - *22
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item cc4f8915a4464832a97\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'cc4f8915a4464832a970eb3f9178ce74'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 63e2fe1716934a28b26\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "63e2fe1716934a28b2633aed8b5d4e5a", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item eb10e094de544c32852\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'eb10e094de544c32852e647da4d22872'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item c84a117ded514a75bf8\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c84a117ded514a75bf83a6aba7540718', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *23
                 - *24
                 events: *25
@@ -241,21 +242,21 @@ Checked:
                 endings: *28
                 logs: {}
                 state:
-                  clock: {start: 1798793409.752462, length: 0.5361926555633545}
+                  clock: {start: 1798831537.7152123, length: 0.4176137447357178}
                   changes:
                   - *15
                   - *16
                   - {table: *17, row: ["10", "1"], count: 1}
                   calls: []
                   violation: null
-                  keys: [[[0, !bytes 'shop:item'], "63e2fe1716934a28b2633aed8b5d4e5a"]]
+                  keys: [[[0, !bytes 'shop:item'], c84a117ded514a75bf83a6aba7540718]]
                   expired_keys: []
                   ports: *18
                   delay_queues: []
                   has_unread_keys: false
                 lock_watch:
                   conditions: *44
-                  states: [[[Absent], [{Expiring: 2989}]], [[{Expiring: 9909}], [{Expiring: 9895}]], [[{Expiring: 9886}], [{Expiring: 9877}]], [[{Expiring: 9866}], [{Expiring: 9852}]], [[{Expiring: 9845}], [Absent]], [[Absent], [{Expiring: 2999}]], [[{Expiring: 9948}], [{Expiring: 9937}]], [[{Expiring: 9934}], [{Expiring: 9934}]]]
+                  states: [[[Absent], [{Expiring: 2997}]], [[{Expiring: 9922}], [{Expiring: 9908}]], [[{Expiring: 9901}], [{Expiring: 9898}]], [[{Expiring: 9894}], [{Expiring: 9892}]], [[{Expiring: 9876}], [Absent]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9950}], [{Expiring: 9948}]], [[{Expiring: 9945}], [{Expiring: 9945}]]]
             has_references: false
           - trial: {plan: *45, conditions: *44, is_replay: false}
             run:
@@ -263,12 +264,12 @@ Checked:
                 plan: *45
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 4a9c6b27792841f0bcb\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "4a9c6b27792841f0bcb6170cbf376efc", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 27cce15b556a4307a87\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "27cce15b556a4307a875ae58b1305b59", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *20
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 2e59a133dc764825871\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "2e59a133dc76482587140eadeb603df4", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 3d12360d188b4cce826\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "3d12360d188b4cce826171d65791c2e5", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *21
                 - *22
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 4a9c6b27792841f0bcb\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "4a9c6b27792841f0bcb6170cbf376efc"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 27cce15b556a4307a87\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "27cce15b556a4307a875ae58b1305b59"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: *46
                 trace: *47
                 reached: 1
@@ -276,7 +277,7 @@ Checked:
                 endings: *49
                 logs: {}
                 state:
-                  clock: {start: 1798793410.3598187, length: 0.5521087646484375}
+                  clock: {start: 1798831538.1605592, length: 0.2521994113922119}
                   changes:
                   - *15
                   - *16
@@ -290,7 +291,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *44
-                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9763}], [{Expiring: 9747}]], [[{Expiring: 9697}], [{Expiring: 9679}]], [[{Expiring: 9677}], [{Expiring: 9667}]], [[{Expiring: 9664}], [{Expiring: 9654}]], [[{Expiring: 9628}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9904}], [{Expiring: 9903}]], [[{Expiring: 9897}], [{Expiring: 9886}]], [[{Expiring: 9865}], [{Expiring: 9860}]], [[{Expiring: 9850}], [{Expiring: 9849}]], [[{Expiring: 9839}], [Absent]]]
             has_references: false
           - trial: {plan: *45, conditions: &57 {keys: [[0, !bytes 'shop:item']], expiring: [0], is_real_time: false}, is_replay: false}
             run:
@@ -298,19 +299,19 @@ Checked:
                 plan: *45
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 30e55179b7364bd8a51\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "30e55179b7364bd8a51f6ad78495470f", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item df650eb5b31a4b4c85c\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'df650eb5b31a4b4c85c3382f8512378b', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - {slot: A, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *6, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 78ff8705992d469ea3d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "78ff8705992d469ea3d99044e854f19f", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 1c1374e7d1964e76a64\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1c1374e7d1964e76a64c70272bd18806", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - {slot: B, statement: *5, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *24
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 78ff8705992d469ea3d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "78ff8705992d469ea3d99044e854f19f"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 1c1374e7d1964e76a64\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "1c1374e7d1964e76a64c70272bd18806"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *22
                 events: [{Answered: 0}, {Paused: 1}, {LockExpired: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}, {Answered: 1}, {Answered: 7}, {Ended: A}]
                 trace:
                 - *29
                 - *50
-                - [&62 {id: *8, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+                - [&64 {id: *8, position: 1, pauses_before: 1, is_uncontended: false}, 3]
                 - [{id: *51, position: 1, pauses_before: 1, is_uncontended: false}, 4]
                 - [{id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 5]
                 - [{id: *52, position: 1, pauses_before: 1, is_uncontended: false}, 6]
@@ -321,7 +322,7 @@ Checked:
                 endings: *43
                 logs: {}
                 state:
-                  clock: {start: 1798793410.9710636, length: 0.870511531829834}
+                  clock: {start: 1798831538.4363139, length: 0.23606634140014648}
                   changes:
                   - *15
                   - *16
@@ -335,111 +336,156 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *57
-                  states: [[[Absent], [{Expiring: 2998}]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9907}], [{Expiring: 9882}]], [[{Expiring: 9849}], [{Expiring: 9822}]], [[{Expiring: 9799}], [{Expiring: 9786}]], [[{Expiring: 9754}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 3000}]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9969}], [{Expiring: 9960}]], [[{Expiring: 9959}], [{Expiring: 9957}]], [[{Expiring: 9954}], [{Expiring: 9953}]], [[{Expiring: 9949}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: true
-          - trial: {plan: &58 {order: [A, B], pauses: [*12], swaps_workers: false}, conditions: *57, is_replay: false}
+          - trial: {plan: &58 {order: [A, B], pauses: [*31, *8], swaps_workers: false}, conditions: *57, is_replay: false}
             run:
               Ok:
                 plan: *58
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item d9b0dc494dd34758a0c\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd9b0dc494dd34758a0c86d1dc60d5cee', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item ea7e4e08428948f6ab1\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ea7e4e08428948f6ab16ab4baece4cbd', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *20
                 - *21
                 - *22
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 694617d81a854054bec\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "694617d81a854054bec0722613702edd", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item ea7e4e08428948f6ab1\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'ea7e4e08428948f6ab16ab4baece4cbd'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 9c3c02844aeb4a649d1\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "9c3c02844aeb4a649d11a1f2043ff7b6", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *23
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item d9b0dc494dd34758a0c\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'd9b0dc494dd34758a0c86d1dc60d5cee'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *24
-                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 5}, {Answered: 6}, {Ended: A}, {Answered: 7}, {Ended: B}]
+                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {LockExpired: A}, {Answered: 5}, {Paused: 6}, {Answered: 4}, {Ended: A}, {Answered: 6}, {Answered: 7}, {Ended: B}]
                 trace:
                 - *29
                 - *59
                 - *60
-                - [*61, 4]
+                - *61
                 - [*62, 5]
-                - [*54, 3]
-                - &65 [{id: *31, position: 0, pauses_before: 1, is_uncontended: false}, 6]
-                - &66 [{id: *9, position: 1, pauses_before: 1, is_uncontended: true}, 7]
-                reached: 1
+                - [&70 {id: *31, position: 0, pauses_before: 2, is_uncontended: false}, 4]
+                - [&71 {id: *8, position: 1, pauses_before: 2, is_uncontended: true}, 6]
+                - &72 [{id: *9, position: 1, pauses_before: 2, is_uncontended: true}, 7]
+                reached: 2
                 exchanges: *27
                 endings: *28
                 logs: {}
                 state:
-                  clock: {start: 1798793411.930738, length: 0.9485666751861572}
+                  clock: {start: 1798831538.688768, length: 0.1360340118408203}
                   changes:
                   - *15
                   - *16
                   - {table: *17, row: ["13", "1"], count: 1}
                   calls: []
                   violation: null
-                  keys: [[[0, !bytes 'shop:item'], "694617d81a854054bec0722613702edd"]]
+                  keys: [[[0, !bytes 'shop:item'], "9c3c02844aeb4a649d11a1f2043ff7b6"]]
                   expired_keys: []
                   ports: *18
                   delay_queues: []
                   has_unread_keys: false
                 lock_watch:
                   conditions: *57
-                  states: [[[Absent], [{Expiring: 2992}]], [[{Expiring: 9853}], [{Expiring: 9825}]], [[{Expiring: 9804}], [{Expiring: 9797}]], [[Absent], [{Expiring: 2940}]], [[{Expiring: 9934}], [{Expiring: 9916}]], [[{Expiring: 9883}], [{Expiring: 9862}]], [[{Expiring: 9808}], [{Expiring: 9790}]], [[{Expiring: 9711}], [{Expiring: 9705}]]]
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9971}], [{Expiring: 9966}]], [[{Expiring: 9965}], [{Expiring: 9964}]], [[{Expiring: 9964}], [{Expiring: 9963}]], [[Absent], [{Expiring: 2999}]], [[{Expiring: 9978}], [{Expiring: 9977}]], [[{Expiring: 9972}], [{Expiring: 9970}]], [[{Expiring: 9969}], [{Expiring: 9969}]]]
             has_references: false
-          - trial: {plan: &63 {order: [A, B], pauses: [*30], swaps_workers: false}, conditions: *57, is_replay: false}
+          - trial: {plan: &63 {order: [A, B], pauses: [*12], swaps_workers: false}, conditions: *57, is_replay: false}
             run:
               Ok:
                 plan: *63
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 3f57bd84b29b4e4ab7f\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "3f57bd84b29b4e4ab7feb87359d2afb5", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 9e68a900dca347b9be3\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "9e68a900dca347b9be3c65cfd8d4bb7e", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *20
                 - *21
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item f28ee94d90344ac3b27\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'f28ee94d90344ac3b27158207a75a418', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *23
                 - *22
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 3f57bd84b29b4e4ab7f\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "3f57bd84b29b4e4ab7feb87359d2afb5"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item d46b156ffbec4254aac\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd46b156ffbec4254aacfaf55bd1a28eb', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *23
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 9e68a900dca347b9be3\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "9e68a900dca347b9be3c65cfd8d4bb7e"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *24
-                events: &69 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {LockExpired: A}, {Answered: 3}, {Waited: 4}, {Answered: 2}, {Answered: 5}, {Answered: 4}, {Answered: 6}, {Ended: A}, {Answered: 7}, {Ended: B}]
-                trace: &70
+                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 5}, {Answered: 6}, {Ended: A}, {Answered: 7}, {Ended: B}]
+                trace:
                 - *29
                 - *59
-                - [*61, 3]
+                - *60
                 - [*62, 4]
-                - [*64, 2]
-                - [*54, 5]
-                - *65
-                - *66
+                - [*64, 5]
+                - [*54, 3]
+                - &67 [{id: *31, position: 0, pauses_before: 1, is_uncontended: false}, 6]
+                - &68 [{id: *9, position: 1, pauses_before: 1, is_uncontended: true}, 7]
                 reached: 1
                 exchanges: *27
                 endings: *28
                 logs: {}
                 state:
-                  clock: {start: 1798793413.046986, length: 0.9390037059783936}
+                  clock: {start: 1798831538.8751886, length: 0.3164689540863037}
                   changes:
                   - *15
                   - *16
                   - {table: *17, row: ["14", "1"], count: 1}
                   calls: []
                   violation: null
-                  keys: [[[0, !bytes 'shop:item'], f28ee94d90344ac3b27158207a75a418]]
+                  keys: [[[0, !bytes 'shop:item'], d46b156ffbec4254aacfaf55bd1a28eb]]
                   expired_keys: []
                   ports: *18
                   delay_queues: []
                   has_unread_keys: false
                 lock_watch:
                   conditions: *57
-                  states: [[[Absent], [{Expiring: 2980}]], [[{Expiring: 9879}], [{Expiring: 9853}]], [[Absent], [{Expiring: 2999}]], [[{Expiring: 9904}], [{Expiring: 9894}]], [[{Expiring: 9851}], [{Expiring: 9834}]], [[{Expiring: 9804}], [{Expiring: 9794}]], [[{Expiring: 9770}], [{Expiring: 9767}]], [[{Expiring: 9727}], [{Expiring: 9716}]]]
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9980}], [{Expiring: 9975}]], [[{Expiring: 9974}], [{Expiring: 9973}]], [[Absent], [{Expiring: 2997}]], [[{Expiring: 9908}], [{Expiring: 9896}]], [[{Expiring: 9870}], [{Expiring: 9864}]], [[{Expiring: 9848}], [{Expiring: 9841}]], [[{Expiring: 9816}], [{Expiring: 9808}]]]
             has_references: false
-          - trial: {plan: &67 {order: [A, B], pauses: [*11, *8], swaps_workers: false}, conditions: *57, is_replay: false}
+          - trial: {plan: &65 {order: [A, B], pauses: [*30], swaps_workers: false}, conditions: *57, is_replay: false}
             run:
               Ok:
-                plan: *67
+                plan: *65
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item b76599b2116e4da8809\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'b76599b2116e4da88097f5d46bd3c5e7', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 611d0629f4574de5837\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "611d0629f4574de5837ebebadc62f33c", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *20
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item a558e07084b749778e6\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a558e07084b749778e667bc24a52bf23', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *21
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item c0f60b3cf9b04f2a9a6\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c0f60b3cf9b04f2a9a650d31e9285c5f', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *23
+                - *22
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 611d0629f4574de5837\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "611d0629f4574de5837ebebadc62f33c"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *24
+                events: &74 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {LockExpired: A}, {Answered: 3}, {Waited: 4}, {Answered: 2}, {Answered: 5}, {Answered: 4}, {Answered: 6}, {Ended: A}, {Answered: 7}, {Ended: B}]
+                trace: &75
+                - *29
+                - *59
+                - [*62, 3]
+                - [*64, 4]
+                - [*66, 2]
+                - [*54, 5]
+                - *67
+                - *68
+                reached: 1
+                exchanges: *27
+                endings: *28
+                logs: {}
+                state:
+                  clock: {start: 1798831539.2258217, length: 0.31600189208984375}
+                  changes:
+                  - *15
+                  - *16
+                  - {table: *17, row: ["15", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: [[[0, !bytes 'shop:item'], c0f60b3cf9b04f2a9a650d31e9285c5f]]
+                  expired_keys: []
+                  ports: *18
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *57
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9947}], [{Expiring: 9937}]], [[Absent], [{Expiring: 2999}]], [[{Expiring: 9958}], [{Expiring: 9952}]], [[{Expiring: 9940}], [{Expiring: 9935}]], [[{Expiring: 9915}], [{Expiring: 9914}]], [[{Expiring: 9912}], [{Expiring: 9909}]], [[{Expiring: 9886}], [{Expiring: 9885}]]]
+            has_references: false
+          - trial: {plan: &69 {order: [A, B], pauses: [*11, *8], swaps_workers: false}, conditions: *57, is_replay: false}
+            run:
+              Ok:
+                plan: *69
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 39c3af39a74a40a0a59\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "39c3af39a74a40a0a59017656bdc8bc1", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *20
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 70e519df8d9f4ca9b82\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "70e519df8d9f4ca9b821e594beed1d8b", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *23
                 - *21
                 - *22
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item b76599b2116e4da8809\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'b76599b2116e4da88097f5d46bd3c5e7'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 39c3af39a74a40a0a59\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "39c3af39a74a40a0a59017656bdc8bc1"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *24
                 events: [{Answered: 0}, {Paused: 1}, {LockExpired: A}, {Answered: 2}, {Paused: 3}, {Answered: 1}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}, {Answered: 3}, {Answered: 7}, {Ended: B}]
                 trace:
@@ -448,116 +494,178 @@ Checked:
                 - [{id: *11, position: 0, pauses_before: 2, is_uncontended: false}, 1]
                 - [{id: *30, position: 0, pauses_before: 2, is_uncontended: false}, 4]
                 - [{id: *12, position: 0, pauses_before: 2, is_uncontended: false}, 5]
-                - [&73 {id: *31, position: 0, pauses_before: 2, is_uncontended: false}, 6]
-                - [&74 {id: *8, position: 1, pauses_before: 2, is_uncontended: true}, 3]
-                - &75 [{id: *9, position: 1, pauses_before: 2, is_uncontended: true}, 7]
+                - [*70, 6]
+                - [*71, 3]
+                - *72
                 reached: 2
                 exchanges: *27
                 endings: *28
                 logs: {}
                 state:
-                  clock: {start: 1798793414.8104753, length: 0.7141871452331543}
-                  changes:
-                  - *15
-                  - *16
-                  - {table: *17, row: ["16", "1"], count: 1}
-                  calls: []
-                  violation: null
-                  keys: [[[0, !bytes 'shop:item'], a558e07084b749778e667bc24a52bf23]]
-                  expired_keys: []
-                  ports: *18
-                  delay_queues: []
-                  has_unread_keys: false
-                lock_watch:
-                  conditions: *57
-                  states: [[[Absent], [{Expiring: 2999}]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9893}], [{Expiring: 9851}]], [[{Expiring: 9821}], [{Expiring: 9819}]], [[{Expiring: 9816}], [{Expiring: 9813}]], [[{Expiring: 9807}], [{Expiring: 9787}]], [[{Expiring: 9746}], [{Expiring: 9743}]], [[{Expiring: 9725}], [{Expiring: 9721}]]]
-            has_references: false
-          - trial: {plan: &68 {order: [A, B], pauses: [*30, *51], swaps_workers: false}, conditions: *57, is_replay: false}
-            run:
-              Ok:
-                plan: *68
-                fault: null
-                steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 7ba1e1099610481898e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "7ba1e1099610481898eaa1606dc76550", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *20
-                - *21
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 183961a8c82f42eba86\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "183961a8c82f42eba86f05c0a7ab2e27", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *23
-                - *22
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 7ba1e1099610481898e\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "7ba1e1099610481898eaa1606dc76550"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - *24
-                events: *69
-                trace: *70
-                reached: 1
-                exchanges: *27
-                endings: *28
-                logs: {}
-                state:
-                  clock: {start: 1798793415.6516423, length: 0.6256904602050781}
+                  clock: {start: 1798831539.8764427, length: 0.2865605354309082}
                   changes:
                   - *15
                   - *16
                   - {table: *17, row: ["17", "1"], count: 1}
                   calls: []
                   violation: null
-                  keys: [[[0, !bytes 'shop:item'], "183961a8c82f42eba86f05c0a7ab2e27"]]
+                  keys: [[[0, !bytes 'shop:item'], "70e519df8d9f4ca9b821e594beed1d8b"]]
                   expired_keys: []
                   ports: *18
                   delay_queues: []
                   has_unread_keys: false
                 lock_watch:
                   conditions: *57
-                  states: [[[Absent], [{Expiring: 2998}]], [[{Expiring: 9945}], [{Expiring: 9904}]], [[Absent], [{Expiring: 2994}]], [[{Expiring: 9941}], [{Expiring: 9924}]], [[{Expiring: 9895}], [{Expiring: 9866}]], [[{Expiring: 9831}], [{Expiring: 9816}]], [[{Expiring: 9807}], [{Expiring: 9798}]], [[{Expiring: 9766}], [{Expiring: 9757}]]]
+                  states: [[[Absent], [{Expiring: 2999}]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9955}], [{Expiring: 9945}]], [[{Expiring: 9944}], [{Expiring: 9936}]], [[{Expiring: 9933}], [{Expiring: 9928}]], [[{Expiring: 9922}], [{Expiring: 9920}]], [[{Expiring: 9912}], [{Expiring: 9910}]], [[{Expiring: 9908}], [{Expiring: 9908}]]]
             has_references: false
-          - trial: {plan: &71 {order: [A, B], pauses: [*31, *8], swaps_workers: false}, conditions: *57, is_replay: false}
+          - trial: {plan: &73 {order: [A, B], pauses: [*30, *51], swaps_workers: false}, conditions: *57, is_replay: false}
             run:
               Ok:
-                plan: *71
+                plan: *73
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item a8532b9192bc438da9a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a8532b9192bc438da9a679e167495d44', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 391935034f824f92a03\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "391935034f824f92a036d4e9e70127a5", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *20
                 - *21
-                - *22
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item a8532b9192bc438da9a\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'a8532b9192bc438da9a679e167495d44'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 361115f46ddb4feea6d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "361115f46ddb4feea6d24a233bfb77b2", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 2b84e208fa1e467da83\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "2b84e208fa1e467da832c85914c2c7cd", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *23
+                - *22
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 391935034f824f92a03\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "391935034f824f92a036d4e9e70127a5"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *24
-                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {LockExpired: A}, {Answered: 5}, {Paused: 6}, {Answered: 4}, {Ended: A}, {Answered: 6}, {Answered: 7}, {Ended: B}]
-                trace:
-                - *29
-                - *59
-                - *60
-                - *72
-                - [*61, 5]
-                - [*73, 4]
-                - [*74, 6]
-                - *75
-                reached: 2
+                events: *74
+                trace: *75
+                reached: 1
                 exchanges: *27
                 endings: *28
                 logs: {}
                 state:
-                  clock: {start: 1798793416.4784558, length: 0.9177453517913818}
+                  clock: {start: 1798831540.1932182, length: 0.21412396430969238}
                   changes:
                   - *15
                   - *16
                   - {table: *17, row: ["18", "1"], count: 1}
                   calls: []
                   violation: null
-                  keys: [[[0, !bytes 'shop:item'], "361115f46ddb4feea6d24a233bfb77b2"]]
+                  keys: [[[0, !bytes 'shop:item'], "2b84e208fa1e467da832c85914c2c7cd"]]
                   expired_keys: []
                   ports: *18
                   delay_queues: []
                   has_unread_keys: false
                 lock_watch:
                   conditions: *57
-                  states: [[[Absent], [{Expiring: 2998}]], [[{Expiring: 9939}], [{Expiring: 9897}]], [[{Expiring: 9881}], [{Expiring: 9855}]], [[{Expiring: 9812}], [{Expiring: 9778}]], [[Absent], [{Expiring: 2981}]], [[{Expiring: 9870}], [{Expiring: 9845}]], [[{Expiring: 9816}], [{Expiring: 9804}]], [[{Expiring: 9795}], [{Expiring: 9783}]]]
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9959}], [{Expiring: 9950}]], [[Absent], [{Expiring: 2999}]], [[{Expiring: 9975}], [{Expiring: 9970}]], [[{Expiring: 9957}], [{Expiring: 9950}]], [[{Expiring: 9939}], [{Expiring: 9934}]], [[{Expiring: 9933}], [{Expiring: 9932}]], [[{Expiring: 9921}], [{Expiring: 9920}]]]
+            has_references: false
+          - trial: {plan: *45, conditions: &76 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Timeout}}, is_replay: false}
+            run:
+              Ok:
+                plan: *45
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 527c375402ba4b6586f\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "527c375402ba4b6586f09cc8ba0f9b02", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *20
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item d76ca355c8934a10b9e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd76ca355c8934a10b9ef622f6ed0b998', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *21
+                - *22
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 527c375402ba4b6586f\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "527c375402ba4b6586f09cc8ba0f9b02"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *46
+                trace: *47
+                reached: 1
+                exchanges: *48
+                endings: *49
+                logs: {}
+                state:
+                  clock: {start: 1798831540.5636744, length: 0.24164581298828125}
+                  changes:
+                  - *15
+                  - *16
+                  - {table: *17, row: ["19", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *18
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *76
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 15989}], [{Expiring: 15988}]], [[{Expiring: 15980}], [{Expiring: 15973}]], [[{Expiring: 15971}], [{Expiring: 15970}]], [[{Expiring: 15968}], [{Expiring: 15968}]], [[{Expiring: 15960}], [Absent]]]
+            has_references: false
+          - trial: {plan: *45, conditions: &77 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Error}}, is_replay: false}
+            run:
+              Ok:
+                plan: *45
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 4ae4267b1ff443638b7\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "4ae4267b1ff443638b7a7dcd8c39d7d2", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *20
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 98a746d562454870a2f\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "98a746d562454870a2feb6ba937e2e35", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Error: {message: locklab_source_probe, conflict: null}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: Reject, overlaps_job: false, follows_response: false}
+                - *21
+                - *22
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 4ae4267b1ff443638b7\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "4ae4267b1ff443638b7a7dcd8c39d7d2"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *46
+                trace: *47
+                reached: 1
+                exchanges: &78 [*32, {slot: B, request: POST /refusal_leaks, status: 500, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>500 Internal Server Error</title>\n<h1>Internal Server Error</h1>\n<p>The server encountered an internal error and was unable to complete your request. Either the server is overloaded or there is an error in the application.</p>\n"}]
+                endings: &79 {A: *14, B: {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 500\n"}}
+                logs:
+                  B: "[2027-01-01 19:25:40,996] ERROR in app: Exception on /refusal_leaks [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 303, in refusal_leaks\n    token = acquire()\n            ^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 76, in acquire\n    require(store.set(KEY, token, nx=True, ex=ttl))\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1437, in read_response\n    raise response\nredis.exceptions.ResponseError: REJECTED locklab_source_probe\n127.0.0.1 - - [01/Jan/2027 19:25:41] \"\e[35m\e[1mPOST /refusal_leaks HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798831540.8515131, length: 0.40917325019836426}
+                  changes:
+                  - *15
+                  - *16
+                  - {table: *17, row: ["20", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *18
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *77
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 15989}], [{Expiring: 15987}]], [[{Expiring: 15923}], [{Expiring: 15915}]], [[{Expiring: 15913}], [{Expiring: 15912}]], [[{Expiring: 15909}], [{Expiring: 15907}]], [[{Expiring: 15895}], [Absent]]]
+            has_references: false
+          - trial: {plan: *45, conditions: &80 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Disconnect}}, is_replay: false}
+            run:
+              Ok:
+                plan: *45
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 78c49e51f0c144eaa02\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "78c49e51f0c144eaa02488287a65650b", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *20
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 8f7cba1e092343f0821\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8f7cba1e092343f0821330dd3782dbee", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
+                - *21
+                - *22
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 78c49e51f0c144eaa02\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "78c49e51f0c144eaa02488287a65650b"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *46
+                trace: *47
+                reached: 1
+                exchanges: *78
+                endings: *79
+                logs:
+                  B: "[2027-01-01 19:25:41,503] ERROR in app: Exception on /refusal_leaks [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 303, in refusal_leaks\n    token = acquire()\n            ^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 76, in acquire\n    require(store.set(KEY, token, nx=True, ex=ttl))\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 132, in call_with_retry\n    raise error\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1407, in read_response\n    response = self._parser.read_response(\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 238, in read_response\n    self.read_from_socket(timeout=timeout)\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 194, in read_from_socket\n    raise ConnectionError(SERVER_CLOSED_CONNECTION_ERROR)\nredis.exceptions.ConnectionError: Connection closed by server.\n127.0.0.1 - - [01/Jan/2027 19:25:41] \"\e[35m\e[1mPOST /refusal_leaks HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798831541.3188527, length: 0.40730881690979004}
+                  changes:
+                  - *15
+                  - *16
+                  - {table: *17, row: ["21", "1"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *18
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *80
+                  states: [[[Absent], [{Expiring: 2995}]], [[{Expiring: 15989}], [{Expiring: 15989}]], [[{Expiring: 15978}], [{Expiring: 15967}]], [[{Expiring: 15963}], [{Expiring: 15959}]], [[{Expiring: 15955}], [{Expiring: 15952}]], [[{Expiring: 15943}], [Absent]]]
             has_references: false
         sources:
           "0":
             was_tried: true
-            traces: [[*10, &76 [{file: shop.py, line: 76, function: acquire, is_package: false}, {file: shop.py, line: 303, function: refusal_leaks, is_package: false}]], [*7, *76]]
+            traces: [[*10, &81 [{file: shop.py, line: 76, function: acquire, is_package: false}, {file: shop.py, line: 303, function: refusal_leaks, is_package: false}]], [*7, *81]]
             naming_table: []
         failure: null
   unchecked: []

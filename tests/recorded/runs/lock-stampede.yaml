@@ -25,11 +25,11 @@ Checked:
         fault: null
         steps:
         - &27 {slot: A, statement: &2 {Redis: {name: GET, text: 'GET shop:size', arguments: [!bytes 'shop:size'], keys: [[GET, !bytes 'shop:size']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 759fdf1dd6ea4e828bd\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "759fdf1dd6ea4e828bd5c4429a2b4d0e", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 602a265f7d6348ca95c\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "602a265f7d6348ca95cc5f30a41a984f", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &28 {slot: A, statement: &9 {Sql: [[SELECT count(id) FROM items, []]]}, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &10 {Rows: {columns: [count], first: ["2"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &29 {slot: A, statement: &11 {Redis: {name: SET, text: 'SET shop:size 2 EX 60', arguments: [!bytes 'shop:size', [50], [69, 88], [54, 48]], keys: [[SET, !bytes 'shop:size']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &30 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 759fdf1dd6ea4e828bd\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "759fdf1dd6ea4e828bd5c4429a2b4d0e"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 602a265f7d6348ca95c\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "602a265f7d6348ca95cc5f30a41a984f"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &31 {slot: A, statement: &3 {Sql: [[UPDATE items SET stock = stock - 1 WHERE id = $1 AND stock > 0, ["2"]]]}, preamble: [BEGIN], session: {Sql: 3}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &32 {slot: A, statement: &4 {Sql: [[INSERT INTO orders (item) VALUES ($1), ["2"]]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &33 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: Done, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
@@ -57,7 +57,7 @@ Checked:
         endings: &22 {A: &5 {has_succeeded: true, exit: {Code: 0}, stdout: sold, stderr: ""}, B: *5}
         logs: {}
         state:
-          clock: {start: 1798793344.1346018, length: 1.154198169708252}
+          clock: {start: 1798831480.5046074, length: 0.7145957946777344}
           changes:
           - &23
             table: &6 {name: items, columns: [&7 {name: id, is_key: true, data_type: "", is_generated: false}, {name: stock, is_key: false, data_type: "", is_generated: false}, {name: fence, is_key: false, data_type: "", is_generated: false}], quoted: public.items, is_view: false}
@@ -73,18 +73,18 @@ Checked:
           violation: null
           keys: [[[0, !bytes 'shop:size'], "2"]]
           expired_keys: []
-          ports: &25 [15228, 17639, 24806, 26797, 33871, 34301, 34477, 34837, 35977, 36017, 38135, 38439, 39691, 40083, 40563, 40715, 41817, 42757, 43279, 43621, 44467, 44835]
+          ports: &25 [17918, 25367, 29064, 29223, 33713, 34195, 35037, 35241, 35525, 35893, 36575, 36821, 38279, 39165, 39265, 39599, 41773, 42183, 43905, 44391, 45317, 46861]
           delay_queues: []
           has_unread_keys: false
       - plan: &66 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
         - &67 {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 89d970a964484093ba1\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "89d970a964484093ba1363127e505ab0", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 87d70250f15642a18e2\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "87d70250f15642a18e2174e4e5c8ee8e", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &68 {slot: B, statement: *9, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *10, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &69 {slot: B, statement: *11, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &70 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 89d970a964484093ba1\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "89d970a964484093ba1363127e505ab0"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 87d70250f15642a18e2\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "87d70250f15642a18e2174e4e5c8ee8e"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &71 {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 3}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &72 {slot: B, statement: *4, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &73 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: Done, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
@@ -112,7 +112,7 @@ Checked:
         endings: *22
         logs: {}
         state:
-          clock: {start: 1798793345.4295263, length: 1.0571274757385254}
+          clock: {start: 1798831481.2496028, length: 0.3775181770324707}
           changes:
           - *23
           - *24
@@ -129,11 +129,11 @@ Checked:
         fault: null
         steps:
         - *27
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 19694f6cfb1845dcb2a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "19694f6cfb1845dcb2a2fbd706255d91", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 31aacab56d064840821\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "31aacab56d06484082134ee427a1e424", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *28
         - *29
         - *30
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 19694f6cfb1845dcb2a\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "19694f6cfb1845dcb2a2fbd706255d91"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 31aacab56d064840821\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "31aacab56d06484082134ee427a1e424"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *31
         - *32
         - *33
@@ -148,7 +148,7 @@ Checked:
         endings: *22
         logs: {}
         state:
-          clock: {start: 1798793346.569602, length: 0.8991971015930176}
+          clock: {start: 1798831481.6531975, length: 0.4144246578216553}
           changes:
           - *23
           - *24
@@ -169,11 +169,11 @@ Checked:
           fault: null
           steps:
           - *27
-          - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 818d3c10df63497aba3\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "818d3c10df63497aba37c2af3d12e76a", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item d7a0a196709f4bffa93\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd7a0a196709f4bffa93b6a4d5910655f', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
           - *28
           - *29
           - *30
-          - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 818d3c10df63497aba3\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "818d3c10df63497aba37c2af3d12e76a"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item d7a0a196709f4bffa93\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'd7a0a196709f4bffa93b6a4d5910655f'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
           - *31
           - *32
           - *33
@@ -193,7 +193,7 @@ Checked:
           endings: &50 {A: *5}
           logs: {}
           state:
-            clock: {start: 1798793348.5986593, length: 0.6897923946380615}
+            clock: {start: 1798831482.4461477, length: 0.355043888092041}
             changes:
             - &51
               table: *6
@@ -214,11 +214,11 @@ Checked:
           fault: null
           steps:
           - *27
-          - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 2837ca47075243a5a39\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "2837ca47075243a5a392a50702024073", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 4a9472149cde4121900\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "4a9472149cde4121900e5d1ed35297ff", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
           - *28
           - *29
           - *30
-          - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 2837ca47075243a5a39\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "2837ca47075243a5a392a50702024073"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 4a9472149cde4121900\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "4a9472149cde4121900e5d1ed35297ff"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
           - *31
           - *32
           - *33
@@ -229,7 +229,7 @@ Checked:
           endings: *50
           logs: {}
           state:
-            clock: {start: 1798793349.488949, length: 0.7310965061187744}
+            clock: {start: 1798831482.8901162, length: 0.38760876655578613}
             changes:
             - *51
             - *24
@@ -243,28 +243,28 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &129 {order: [A, B], pauses: [*43], swaps_workers: false}
+            plan: &140 {order: [A, B], pauses: [*43], swaps_workers: false}
             fault: null
             steps:
             - *27
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item def9a9ff15104ba883e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'def9a9ff15104ba883e11fd787556d5c', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item ae8bff9f7534419c83a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ae8bff9f7534419c83a114a573f19093', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *28
             - *29
             - &98 {slot: B, statement: *2, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item b5c5c490d64c4bc89f3\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'b5c5c490d64c4bc89f37e2edd716d4da', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 3a204df4f47d449b9cc\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "3a204df4f47d449b9cc8ac0a31b23455", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
             - *30
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item def9a9ff15104ba883e\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'def9a9ff15104ba883e11fd787556d5c'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item ae8bff9f7534419c83a\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'ae8bff9f7534419c83a114a573f19093'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - &99 {slot: A, statement: *3, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - &100 {slot: A, statement: *4, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - &101 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 3}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Ended: A}]
-            trace:
+            events: &163 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 3}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Ended: A}]
+            trace: &164
             - *52
             - *53
             - *54
-            - &132 [&59 {id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - &133 [&81 {id: *55, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - &135 [&89 {id: *43, position: 0, pauses_before: 1, is_uncontended: true}, 3]
+            - &141 [&59 {id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - &142 [&81 {id: *55, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - &144 [&89 {id: *43, position: 0, pauses_before: 1, is_uncontended: true}, 3]
             - &103 [&90 {id: *19, position: 0, pauses_before: 1, is_uncontended: true}, 6]
             - &104 [&91 {id: *44, position: 0, pauses_before: 1, is_uncontended: true}, 7]
             - &105 [&60 {id: *17, position: 0, pauses_before: 1, is_uncontended: true}, 8]
@@ -275,7 +275,7 @@ Checked:
             endings: &109 {A: *5, B: {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
             logs: {}
             state:
-              clock: {start: 1798793347.8094368, length: 0.7044761180877686}
+              clock: {start: 1798831482.2056355, length: 0.2008068561553955}
               changes:
               - *51
               - *24
@@ -298,11 +298,11 @@ Checked:
             fault: null
             steps:
             - *27
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item a12b6980ed5c4da385c\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a12b6980ed5c4da385cb74f6127c821b', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item c6ac071157244a24af9\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c6ac071157244a24af97e2cf24a36990', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *28
             - *29
             - *30
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item a12b6980ed5c4da385c\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'a12b6980ed5c4da385cb74f6127c821b'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c6ac071157244a24af9\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c6ac071157244a24af97e2cf24a36990'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *31
             - *34
             - *35
@@ -323,14 +323,14 @@ Checked:
             - &87 [&119 {id: *15, position: 1, pauses_before: 1, is_uncontended: false}, 9]
             - [&84 {id: *13, position: 1, pauses_before: 1, is_uncontended: false}, 10]
             - [*60, 6]
-            - &144 [*61, 11]
-            - &145 [*62, 12]
+            - &133 [*61, 11]
+            - &134 [*62, 12]
             reached: 1
             exchanges: *40
             endings: *22
             logs: {}
             state:
-              clock: {start: 1798793350.3754249, length: 0.8181819915771484}
+              clock: {start: 1798831483.3204153, length: 0.47217321395874023}
               changes:
               - *23
               - *24
@@ -354,11 +354,11 @@ Checked:
             fault: null
             steps:
             - *27
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item f06cd6287bf54651b72\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'f06cd6287bf54651b729f7cf188122b4', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 7fba7aa538ba48f7982\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "7fba7aa538ba48f79821a3d97bd4f833", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *28
             - *29
             - *30
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item f06cd6287bf54651b72\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'f06cd6287bf54651b729f7cf188122b4'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 7fba7aa538ba48f7982\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "7fba7aa538ba48f79821a3d97bd4f833"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *31
             - *32
             - *33
@@ -377,7 +377,7 @@ Checked:
             - *63
             - *64
             - [*59, 9]
-            - &134 [*65, 10]
+            - &143 [*65, 10]
             - [*62, 8]
             - [{id: *15, position: 1, pauses_before: 1, is_uncontended: true}, 11]
             - [{id: *13, position: 1, pauses_before: 1, is_uncontended: true}, 12]
@@ -386,7 +386,7 @@ Checked:
             endings: *22
             logs: {}
             state:
-              clock: {start: 1798793351.3293052, length: 0.9667408466339111}
+              clock: {start: 1798831483.8471217, length: 0.4166088104248047}
               changes:
               - *23
               - *24
@@ -410,11 +410,11 @@ Checked:
           fault: null
           steps:
           - *67
-          - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 736a2150f9194b88875\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "736a2150f9194b8887545e1acde03007", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item eaf9dd39fc1749e3838\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'eaf9dd39fc1749e3838a5890ed3193b9', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
           - *68
           - *69
           - *70
-          - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 736a2150f9194b88875\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "736a2150f9194b8887545e1acde03007"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item eaf9dd39fc1749e3838\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'eaf9dd39fc1749e3838a5890ed3193b9'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
           - *71
           - *72
           - *73
@@ -429,7 +429,7 @@ Checked:
           endings: *22
           logs: {}
           state:
-            clock: {start: 1798793353.557853, length: 0.5970649719238281}
+            clock: {start: 1798831485.0024211, length: 0.6861176490783691}
             changes:
             - *23
             - *24
@@ -448,20 +448,20 @@ Checked:
             fault: null
             steps:
             - *27
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item c6ed1234419e48b19a6\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c6ed1234419e48b19a6ad7ab0c9f8dea', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item f6fa599f596e4ed285b\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'f6fa599f596e4ed285bc0cf6f6065f3b', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 38fa813c6c7145618e4\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "38fa813c6c7145618e494afa5950d346", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item af5d98df2cb8470a817\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'af5d98df2cb8470a81710b082d3646c2', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - {slot: B, statement: *9, preamble: [BEGIN], session: {Sql: 3}, stage: Delivered, reply: *10, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: B, statement: *11, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 38fa813c6c7145618e4\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "38fa813c6c7145618e494afa5950d346"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - &140 {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &141 {slot: B, statement: *4, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item af5d98df2cb8470a817\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'af5d98df2cb8470a81710b082d3646c2'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - &130 {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &131 {slot: B, statement: *4, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - &110 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: A, statement: *9, preamble: [BEGIN], session: {Sql: 5}, stage: Delivered, reply: *10, transaction: 3, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *29
-            - &137 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: Done, transaction: 3, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c6ed1234419e48b19a6\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c6ed1234419e48b19a6ad7ab0c9f8dea'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - &132 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: Done, transaction: 3, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item f6fa599f596e4ed285b\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'f6fa599f596e4ed285bc0cf6f6065f3b'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - &111 {slot: A, statement: *3, preamble: [BEGIN], session: {Sql: 6}, stage: Delivered, reply: *1, transaction: 4, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - &112 {slot: A, statement: *4, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *1, transaction: 4, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - &113 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 6}, stage: Delivered, reply: Done, transaction: 4, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
@@ -490,7 +490,7 @@ Checked:
             endings: *22
             logs: {}
             state:
-              clock: {start: 1798793352.424165, length: 1.0248932838439941}
+              clock: {start: 1798831484.3521373, length: 0.6002664566040039}
               changes:
               - *23
               - *24
@@ -523,6 +523,7 @@ Checked:
           holder: A
           keys: [[0, !bytes 'shop:item']]
           are_known: false
+          denied: [0]
           runs:
           - trial: {plan: *26, conditions: &96 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false}, is_replay: false}
             run:
@@ -531,11 +532,11 @@ Checked:
                 fault: null
                 steps:
                 - *27
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 39f441362e2a49d4b39\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "39f441362e2a49d4b3981128ffebebd9", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item d7ace9c39dd54843af4\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd7ace9c39dd54843af4ec2b28a9e9612', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *28
                 - *29
                 - *30
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 39f441362e2a49d4b39\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "39f441362e2a49d4b3981128ffebebd9"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item d7ace9c39dd54843af4\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'd7ace9c39dd54843af4ec2b28a9e9612'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *31
                 - *32
                 - *33
@@ -550,7 +551,7 @@ Checked:
                 endings: *22
                 logs: {}
                 state:
-                  clock: {start: 1798793354.3259006, length: 0.7597756385803223}
+                  clock: {start: 1798831485.8008943, length: 0.6983597278594971}
                   changes:
                   - *23
                   - *24
@@ -565,7 +566,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *96
-                  states: [[[Absent], [Absent]], [[Absent], [{Expiring: 2997}]], [[{Expiring: 9930}], [{Expiring: 9927}]], [[{Expiring: 9918}], [{Expiring: 9907}]], [[{Expiring: 9904}], [{Expiring: 9903}]], [[{Expiring: 9880}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [Absent]], [[Absent], [{Expiring: 2950}]], [[{Expiring: 9882}], [{Expiring: 9880}]], [[{Expiring: 9870}], [{Expiring: 9869}]], [[{Expiring: 9868}], [{Expiring: 9866}]], [[{Expiring: 9858}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
           - trial: {plan: &97 {order: [A, B], pauses: [*42], swaps_workers: false}, conditions: *96, is_replay: false}
             run:
@@ -574,13 +575,13 @@ Checked:
                 fault: null
                 steps:
                 - *27
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 153e3df4cfee4750ad4\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "153e3df4cfee4750ad4a18262efb2b04", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 04ba84bcf49040479ff\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "04ba84bcf49040479ff8722ef21d40d4", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *28
                 - *98
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item c89daed3fd2e47a8a05\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c89daed3fd2e47a8a05f3c1566046a9a', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item effadc2e05db472e959\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'effadc2e05db472e95957c17598a1917', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *29
                 - *30
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 153e3df4cfee4750ad4\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "153e3df4cfee4750ad4a18262efb2b04"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 04ba84bcf49040479ff\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "04ba84bcf49040479ff8722ef21d40d4"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *99
                 - *100
                 - *101
@@ -602,7 +603,7 @@ Checked:
                 endings: *109
                 logs: {}
                 state:
-                  clock: {start: 1798793355.1703136, length: 0.9698288440704346}
+                  clock: {start: 1798831486.5205183, length: 0.5786879062652588}
                   changes:
                   - *51
                   - *24
@@ -616,7 +617,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *96
-                  states: [[[Absent], [Absent]], [[Absent], [{Expiring: 2999}]], [[{Expiring: 9741}], [{Expiring: 9739}]], [[{Expiring: 9726}], [{Expiring: 9722}]], [[{Expiring: 9690}], [{Expiring: 9685}]], [[{Expiring: 9677}], [{Expiring: 9660}]], [[{Expiring: 9649}], [{Expiring: 9636}]], [[{Expiring: 9604}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [Absent]], [[Absent], [{Expiring: 2996}]], [[{Expiring: 9831}], [{Expiring: 9823}]], [[{Expiring: 9804}], [{Expiring: 9803}]], [[{Expiring: 9776}], [{Expiring: 9760}]], [[{Expiring: 9759}], [{Expiring: 9756}]], [[{Expiring: 9739}], [{Expiring: 9738}]], [[{Expiring: 9720}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
           - trial: {plan: *97, conditions: &128 {keys: [[0, !bytes 'shop:item']], expiring: [0], is_real_time: false}, is_replay: false}
             run:
@@ -625,20 +626,20 @@ Checked:
                 fault: null
                 steps:
                 - *27
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 3c1416d7e2a14a32934\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "3c1416d7e2a14a329344c7cd217a3155", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item d441d46585384963883\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd441d465853849638833060b0a8e0cdf', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *28
                 - *98
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 8d8b64ea3903495fa1d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8d8b64ea3903495fa1ddf9967f2a960e", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - &130 {slot: B, statement: *9, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *10, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - &131 {slot: B, statement: *11, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 3b4dd40806d14da6b3c\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "3b4dd40806d14da6b3c116ec3bef3e08", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - &136 {slot: B, statement: *9, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *10, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - &139 {slot: B, statement: *11, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *110
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 8d8b64ea3903495fa1d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "8d8b64ea3903495fa1ddf9967f2a960e"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 3b4dd40806d14da6b3c\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "3b4dd40806d14da6b3c116ec3bef3e08"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *35
                 - *36
                 - *37
                 - *29
                 - *30
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 3c1416d7e2a14a32934\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "3c1416d7e2a14a329344c7cd217a3155"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item d441d46585384963883\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'd441d465853849638833060b0a8e0cdf'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *111
                 - *112
                 - *113
@@ -667,7 +668,7 @@ Checked:
                 endings: *22
                 logs: {}
                 state:
-                  clock: {start: 1798793356.2485142, length: 1.1139781475067139}
+                  clock: {start: 1798831487.1884737, length: 1.0951035022735596}
                   changes:
                   - *23
                   - *24
@@ -682,58 +683,48 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *128
-                  states: [[[Absent], [Absent]], [[Absent], [{Expiring: 2999}]], [[Absent], [Absent]], [[Absent], [{Expiring: 2999}]], [[{Expiring: 9916}], [{Expiring: 9911}]], [[{Expiring: 9898}], [{Expiring: 9887}]], [[{Expiring: 9877}], [{Expiring: 9859}]], [[{Expiring: 9839}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [Absent]], [[Absent], [{Expiring: 2986}]], [[Absent], [Absent]], [[Absent], [{Expiring: 2989}]], [[{Expiring: 9928}], [{Expiring: 9916}]], &145 [[{Expiring: 9904}], [{Expiring: 9893}]], [[{Expiring: 9884}], [{Expiring: 9878}]], [[{Expiring: 9863}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
-          - trial: {plan: *129, conditions: *128, is_replay: false}
+          - trial: {plan: &129 {order: [A, B], pauses: [*44, *82], swaps_workers: false}, conditions: *128, is_replay: false}
             run:
               Ok:
                 plan: *129
                 fault: null
                 steps:
                 - *27
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item aba73b21df334ba3b14\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'aba73b21df334ba3b1414eb2729f722a', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item dc8598d2bc224a9cb44\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'dc8598d2bc224a9cb440204956d9db79', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *28
                 - *29
-                - *98
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 7df6e6099ca4404fa1e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "7df6e6099ca4404fa1ebe289e03734f4", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *30
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item dc8598d2bc224a9cb44\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'dc8598d2bc224a9cb440204956d9db79'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: *2, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "2"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *130
                 - *131
                 - *110
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 7df6e6099ca4404fa1e\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "7df6e6099ca4404fa1ebe289e03734f4"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *35
-                - *36
-                - *37
-                - *30
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item aba73b21df334ba3b14\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'aba73b21df334ba3b1414eb2729f722a'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - *111
-                - *112
-                - *113
-                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Ended: B}, {Answered: 3}, {Answered: 13}, {Answered: 14}, {Answered: 15}, {Answered: 16}, {Answered: 17}, {Ended: A}]
+                - &137 {slot: A, statement: *3, preamble: [BEGIN], session: {Sql: 5}, stage: Delivered, reply: *1, transaction: 3, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - &138 {slot: A, statement: *4, preamble: [], session: {Sql: 5}, stage: Delivered, reply: *1, transaction: 3, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - *132
+                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {LockExpired: A}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}, {Answered: 5}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Ended: A}]
                 trace:
                 - *52
                 - *53
                 - *54
-                - *132
+                - *56
+                - *57
+                - [*59, 6]
+                - [*65, 7]
+                - [*119, 8]
+                - [*84, 9]
+                - [*91, 5]
+                - [*60, 10]
                 - *133
-                - &138 [*116, 6]
-                - [*117, 7]
-                - [*84, 8]
-                - [*118, 9]
                 - *134
-                - [*119, 11]
-                - [*120, 12]
-                - *135
-                - *123
-                - *124
-                - *125
-                - *126
-                - *127
                 reached: 1
                 exchanges: *40
                 endings: *22
                 logs: {}
                 state:
-                  clock: {start: 1798793357.4359221, length: 1.2051770687103271}
+                  clock: {start: 1798831488.3586671, length: 0.9623336791992188}
                   changes:
                   - *23
                   - *24
@@ -748,58 +739,58 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *128
-                  states: [[[Absent], [Absent]], [[Absent], [{Expiring: 2993}]], [[{Expiring: 9898}], [{Expiring: 9880}]], [[Absent], [Absent]], [[Absent], [{Expiring: 2983}]], [[{Expiring: 9937}], [{Expiring: 9922}]], [[{Expiring: 9916}], [{Expiring: 9906}]], [[{Expiring: 9902}], [{Expiring: 9891}]], [[{Expiring: 9866}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [Absent]], [[Absent], [{Expiring: 2994}]], [[{Expiring: 9857}], [{Expiring: 9849}]], [[{Expiring: 9835}], [{Expiring: 9834}]], [[{Expiring: 9812}], [{Expiring: 9803}]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
-          - trial: {plan: &136 {order: [A, B], pauses: [*43, *83], swaps_workers: false}, conditions: *128, is_replay: false}
+          - trial: {plan: &135 {order: [A, B], pauses: [*42, *82], swaps_workers: false}, conditions: *128, is_replay: false}
             run:
               Ok:
-                plan: *136
+                plan: *135
                 fault: null
                 steps:
                 - *27
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 8cd3039acb84498b94d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8cd3039acb84498b94db5a3aa2ec17bf", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 9c2dbe6e6b7043f69cf\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "9c2dbe6e6b7043f69cf18157710e4245", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *28
-                - *29
                 - *98
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 9defa3e4d5a64560864\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "9defa3e4d5a64560864f5a21c1f072cc", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *130
-                - *131
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 3585acecd69743e68b5\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "3585acecd69743e68b547cfbc5d08b71", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *136
+                - *29
                 - *30
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 8cd3039acb84498b94d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "8cd3039acb84498b94db5a3aa2ec17bf"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - &142 {slot: A, statement: *3, preamble: [BEGIN], session: {Sql: 5}, stage: Delivered, reply: *1, transaction: 3, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - &143 {slot: A, statement: *4, preamble: [], session: {Sql: 5}, stage: Delivered, reply: *1, transaction: 3, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 9c2dbe6e6b7043f69cf\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "9c2dbe6e6b7043f69cf18157710e4245"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *137
+                - *138
+                - *132
+                - *139
                 - *110
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 9defa3e4d5a64560864\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "9defa3e4d5a64560864f5a21c1f072cc"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 3585acecd69743e68b5\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "3585acecd69743e68b547cfbc5d08b71"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - &147 {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 6}, stage: Delivered, reply: *1, transaction: 4, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - &148 {slot: B, statement: *4, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *1, transaction: 4, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - &149 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 6}, stage: Delivered, reply: Done, transaction: 4, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Paused: 7}, {Answered: 3}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Ended: A}, {Answered: 7}, {Answered: 13}, {Answered: 14}, {Answered: 15}, {Answered: 16}, {Answered: 17}, {Ended: B}]
+                events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {LockExpired: A}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {Answered: 2}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Ended: A}, {Answered: 5}, {Answered: 12}, {Answered: 13}, {Answered: 14}, {Answered: 15}, {Answered: 16}, {Answered: 17}, {Ended: B}]
                 trace:
                 - *52
                 - *53
-                - *54
-                - *132
-                - *133
-                - *138
-                - [&150 {id: *43, position: 0, pauses_before: 2, is_uncontended: false}, 3]
-                - [&151 {id: *19, position: 0, pauses_before: 2, is_uncontended: false}, 8]
-                - [&152 {id: *44, position: 0, pauses_before: 2, is_uncontended: false}, 9]
-                - [&153 {id: *17, position: 0, pauses_before: 2, is_uncontended: false}, 10]
-                - [&154 {id: *18, position: 0, pauses_before: 2, is_uncontended: false}, 11]
-                - [&155 {id: *45, position: 0, pauses_before: 2, is_uncontended: false}, 12]
-                - [&156 {id: *83, position: 1, pauses_before: 2, is_uncontended: true}, 7]
-                - &157 [{id: *13, position: 1, pauses_before: 2, is_uncontended: true}, 13]
-                - &158 [{id: *85, position: 1, pauses_before: 2, is_uncontended: true}, 14]
-                - &159 [{id: *14, position: 1, pauses_before: 2, is_uncontended: true}, 15]
-                - &160 [{id: *15, position: 1, pauses_before: 2, is_uncontended: true}, 16]
-                - &161 [{id: *88, position: 1, pauses_before: 2, is_uncontended: true}, 17]
+                - *114
+                - *115
+                - [{id: *42, position: 0, pauses_before: 2, is_uncontended: false}, 2]
+                - [&151 {id: *43, position: 0, pauses_before: 2, is_uncontended: false}, 6]
+                - [&152 {id: *19, position: 0, pauses_before: 2, is_uncontended: false}, 7]
+                - [&153 {id: *44, position: 0, pauses_before: 2, is_uncontended: false}, 8]
+                - [&154 {id: *17, position: 0, pauses_before: 2, is_uncontended: false}, 9]
+                - [&155 {id: *18, position: 0, pauses_before: 2, is_uncontended: false}, 10]
+                - [&156 {id: *45, position: 0, pauses_before: 2, is_uncontended: false}, 11]
+                - [{id: *82, position: 1, pauses_before: 2, is_uncontended: true}, 5]
+                - [&157 {id: *83, position: 1, pauses_before: 2, is_uncontended: true}, 12]
+                - &158 [{id: *13, position: 1, pauses_before: 2, is_uncontended: true}, 13]
+                - &159 [{id: *85, position: 1, pauses_before: 2, is_uncontended: true}, 14]
+                - &160 [{id: *14, position: 1, pauses_before: 2, is_uncontended: true}, 15]
+                - &161 [{id: *15, position: 1, pauses_before: 2, is_uncontended: true}, 16]
+                - &162 [{id: *88, position: 1, pauses_before: 2, is_uncontended: true}, 17]
                 reached: 2
                 exchanges: *40
                 endings: *22
                 logs: {}
                 state:
-                  clock: {start: 1798793358.7231414, length: 0.9099447727203369}
+                  clock: {start: 1798831489.3704093, length: 0.8391175270080566}
                   changes:
                   - *23
                   - *24
@@ -816,64 +807,74 @@ Checked:
                   conditions: *128
                   states:
                   - [[Absent], [Absent]]
-                  - [[Absent], [{Expiring: 2985}]]
-                  - [[{Expiring: 9932}], [{Expiring: 9921}]]
+                  - [[Absent], [{Expiring: 2992}]]
                   - [[Absent], [Absent]]
-                  - [[Absent], [{Expiring: 3000}]]
-                  - [[{Expiring: 9941}], [{Expiring: 9938}]]
-                  - [[{Expiring: 9928}], [{Expiring: 9927}]]
-                  - [[{Expiring: 9916}], [{Expiring: 9905}]]
-                  - [[{Expiring: 9875}], [{Expiring: 9871}]]
-                  - [[{Expiring: 9778}], [{Expiring: 9769}]]
-                  - [[{Expiring: 9744}], [{Expiring: 9735}]]
-                  - [[{Expiring: 9728}], [{Expiring: 9725}]]
-                  - [[{Expiring: 9689}], [{Expiring: 9679}]]
-                  - [[{Expiring: 9675}], [{Expiring: 9671}]]
-                  - [[{Expiring: 9657}], [Absent]]
+                  - [[Absent], [{Expiring: 2995}]]
+                  - [[{Expiring: 9942}], [{Expiring: 9912}]]
+                  - [[{Expiring: 9903}], [{Expiring: 9902}]]
+                  - [[{Expiring: 9895}], [{Expiring: 9894}]]
+                  - [[{Expiring: 9882}], [{Expiring: 9881}]]
+                  - [[{Expiring: 9781}], [{Expiring: 9768}]]
+                  - [[{Expiring: 9758}], [{Expiring: 9756}]]
+                  - [[{Expiring: 9736}], [{Expiring: 9727}]]
+                  - [[{Expiring: 9704}], [{Expiring: 9689}]]
+                  - [[{Expiring: 9682}], [{Expiring: 9669}]]
+                  - [[{Expiring: 9668}], [{Expiring: 9664}]]
+                  - [[{Expiring: 9652}], [Absent]]
                   - [[Absent], [Absent]]
                   - [[Absent], [Absent]]
                   - [[Absent], [Absent]]
             has_references: false
-          - trial: {plan: &139 {order: [A, B], pauses: [*44, *82], swaps_workers: false}, conditions: *128, is_replay: false}
+          - trial: {plan: *140, conditions: *128, is_replay: false}
             run:
               Ok:
-                plan: *139
+                plan: *140
                 fault: null
                 steps:
                 - *27
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item d6cccbb35af24756a7b\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd6cccbb35af24756a7b770b1dab7b4aa', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 7a769f7e9ff5481b8ef\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "7a769f7e9ff5481b8ef5df78d4753684", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *28
                 - *29
-                - *30
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item d6cccbb35af24756a7b\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'd6cccbb35af24756a7b770b1dab7b4aa'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *2, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "2"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - *140
-                - *141
+                - *98
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 400f7866e2004be2b99\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "400f7866e2004be2b99b3a0263ec7480", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *136
+                - *139
                 - *110
-                - *142
-                - *143
-                - *137
-                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {LockExpired: A}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}, {Answered: 5}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Ended: A}]
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 400f7866e2004be2b99\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "400f7866e2004be2b99b3a0263ec7480"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *35
+                - *36
+                - *37
+                - *30
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 7a769f7e9ff5481b8ef\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "7a769f7e9ff5481b8ef5df78d4753684"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *111
+                - *112
+                - *113
+                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Ended: B}, {Answered: 3}, {Answered: 13}, {Answered: 14}, {Answered: 15}, {Answered: 16}, {Answered: 17}, {Ended: A}]
                 trace:
                 - *52
                 - *53
                 - *54
-                - *56
-                - *57
-                - [*59, 6]
-                - [*65, 7]
-                - [*119, 8]
-                - [*84, 9]
-                - [*91, 5]
-                - [*60, 10]
+                - *141
+                - *142
+                - &150 [*116, 6]
+                - [*117, 7]
+                - [*84, 8]
+                - [*118, 9]
+                - *143
+                - [*119, 11]
+                - [*120, 12]
                 - *144
-                - *145
+                - *123
+                - *124
+                - *125
+                - *126
+                - *127
                 reached: 1
                 exchanges: *40
                 endings: *22
                 logs: {}
                 state:
-                  clock: {start: 1798793359.7469308, length: 0.6692779064178467}
+                  clock: {start: 1798831490.282368, length: 0.604219913482666}
                   changes:
                   - *23
                   - *24
@@ -888,58 +889,58 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *128
-                  states: [[[Absent], [Absent]], [[Absent], [{Expiring: 2995}]], [[{Expiring: 9957}], [{Expiring: 9951}]], [[{Expiring: 9943}], [{Expiring: 9942}]], [[{Expiring: 9930}], [{Expiring: 9921}]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [Absent]], [[Absent], [{Expiring: 2997}]], [[{Expiring: 9930}], [{Expiring: 9927}]], [[Absent], [Absent]], [[Absent], [{Expiring: 3000}]], *145, [[{Expiring: 9887}], [{Expiring: 9880}]], [[{Expiring: 9877}], [{Expiring: 9876}]], [[{Expiring: 9864}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
-          - trial: {plan: &146 {order: [A, B], pauses: [*42, *82], swaps_workers: false}, conditions: *128, is_replay: false}
+          - trial: {plan: &146 {order: [A, B], pauses: [*43, *83], swaps_workers: false}, conditions: *128, is_replay: false}
             run:
               Ok:
                 plan: *146
                 fault: null
                 steps:
                 - *27
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item c7bc1680c34d47c6acc\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c7bc1680c34d47c6accf1deb0661378d', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 452c3923ca524a229cf\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "452c3923ca524a229cf636fbe76a8fda", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *28
-                - *98
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 2f296c1dbbe44ebabe3\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "2f296c1dbbe44ebabe3fa7e6bd77545f", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *130
                 - *29
+                - *98
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item e90e6b9302374a6291b\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'e90e6b9302374a6291b957149bc76f57', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *136
+                - *139
                 - *30
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c7bc1680c34d47c6acc\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c7bc1680c34d47c6accf1deb0661378d'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - *142
-                - *143
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 452c3923ca524a229cf\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "452c3923ca524a229cf636fbe76a8fda"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *137
-                - *131
+                - *138
+                - *132
                 - *110
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 2f296c1dbbe44ebabe3\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "2f296c1dbbe44ebabe3fa7e6bd77545f"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item e90e6b9302374a6291b\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'e90e6b9302374a6291b957149bc76f57'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *147
                 - *148
                 - *149
-                events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {LockExpired: A}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {Answered: 2}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Ended: A}, {Answered: 5}, {Answered: 12}, {Answered: 13}, {Answered: 14}, {Answered: 15}, {Answered: 16}, {Answered: 17}, {Ended: B}]
+                events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Paused: 7}, {Answered: 3}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Ended: A}, {Answered: 7}, {Answered: 13}, {Answered: 14}, {Answered: 15}, {Answered: 16}, {Answered: 17}, {Ended: B}]
                 trace:
                 - *52
                 - *53
-                - *114
-                - *115
-                - [{id: *42, position: 0, pauses_before: 2, is_uncontended: false}, 2]
-                - [*150, 6]
-                - [*151, 7]
+                - *54
+                - *141
+                - *142
+                - *150
+                - [*151, 3]
                 - [*152, 8]
                 - [*153, 9]
                 - [*154, 10]
                 - [*155, 11]
-                - [{id: *82, position: 1, pauses_before: 2, is_uncontended: true}, 5]
                 - [*156, 12]
-                - *157
+                - [*157, 7]
                 - *158
                 - *159
                 - *160
                 - *161
+                - *162
                 reached: 2
                 exchanges: *40
                 endings: *22
                 logs: {}
                 state:
-                  clock: {start: 1798793360.5636473, length: 1.1056530475616455}
+                  clock: {start: 1798831490.9312696, length: 0.4634087085723877}
                   changes:
                   - *23
                   - *24
@@ -956,23 +957,145 @@ Checked:
                   conditions: *128
                   states:
                   - [[Absent], [Absent]]
-                  - [[Absent], [{Expiring: 2999}]]
+                  - [[Absent], [{Expiring: 3000}]]
+                  - [[{Expiring: 9966}], [{Expiring: 9964}]]
                   - [[Absent], [Absent]]
-                  - [[Absent], [{Expiring: 2976}]]
-                  - [[{Expiring: 9876}], [{Expiring: 9871}]]
-                  - [[{Expiring: 9854}], [{Expiring: 9825}]]
-                  - [[{Expiring: 9821}], [{Expiring: 9818}]]
-                  - [[{Expiring: 9812}], [{Expiring: 9803}]]
-                  - [[{Expiring: 9720}], [{Expiring: 9689}]]
-                  - [[{Expiring: 9683}], [{Expiring: 9672}]]
-                  - [[{Expiring: 9662}], [{Expiring: 9656}]]
-                  - [[{Expiring: 9623}], [{Expiring: 9603}]]
-                  - [[{Expiring: 9595}], [{Expiring: 9586}]]
-                  - [[{Expiring: 9574}], [{Expiring: 9571}]]
-                  - [[{Expiring: 9547}], [Absent]]
+                  - [[Absent], [{Expiring: 3000}]]
+                  - [[{Expiring: 9982}], [{Expiring: 9980}]]
+                  - [[{Expiring: 9979}], [{Expiring: 9978}]]
+                  - [[{Expiring: 9977}], [{Expiring: 9977}]]
+                  - [[{Expiring: 9970}], [{Expiring: 9969}]]
+                  - [[{Expiring: 9908}], [{Expiring: 9898}]]
+                  - [[{Expiring: 9896}], [{Expiring: 9887}]]
+                  - [[{Expiring: 9882}], [{Expiring: 9879}]]
+                  - [[{Expiring: 9864}], [{Expiring: 9858}]]
+                  - [[{Expiring: 9856}], [{Expiring: 9849}]]
+                  - [[{Expiring: 9844}], [Absent]]
                   - [[Absent], [Absent]]
                   - [[Absent], [Absent]]
                   - [[Absent], [Absent]]
+            has_references: false
+          - trial: {plan: *140, conditions: &165 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Timeout}}, is_replay: false}
+            run:
+              Ok:
+                plan: *140
+                fault: null
+                steps:
+                - *27
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 95da988db7ba40c58bd\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "95da988db7ba40c58bd89cded941bba4", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *28
+                - *29
+                - *98
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 89d88e39d7974160981\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "89d88e39d79741609818d1deb4290fd8", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *30
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 95da988db7ba40c58bd\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "95da988db7ba40c58bd89cded941bba4"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *99
+                - *100
+                - *101
+                events: *163
+                trace: *164
+                reached: 1
+                exchanges: *108
+                endings: *109
+                logs: {}
+                state:
+                  clock: {start: 1798831491.541117, length: 0.6455633640289307}
+                  changes:
+                  - *51
+                  - *24
+                  - {table: *8, row: ["33", "2"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: [[[0, !bytes 'shop:size'], "2"]]
+                  expired_keys: []
+                  ports: *25
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *165
+                  states: [[[Absent], [Absent]], [[Absent], [{Expiring: 2968}]], [[{Expiring: 9906}], [{Expiring: 9892}]], [[{Expiring: 9780}], [{Expiring: 9778}]], [[{Expiring: 15988}], [{Expiring: 15984}]], [[{Expiring: 15964}], [{Expiring: 15962}]], [[{Expiring: 15957}], [{Expiring: 15945}]], [[{Expiring: 15933}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+            has_references: false
+          - trial: {plan: *140, conditions: &166 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Error}}, is_replay: false}
+            run:
+              Ok:
+                plan: *140
+                fault: null
+                steps:
+                - *27
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item cb923aff4c894280aff\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'cb923aff4c894280aff4c7e10bb71449', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *28
+                - *29
+                - *98
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 62d09ae3ed144eb09b7\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "62d09ae3ed144eb09b70e31381ba41fe", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Error: {message: locklab_source_probe, conflict: null}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: Reject, overlaps_job: false, follows_response: false}
+                - *30
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item cb923aff4c894280aff\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'cb923aff4c894280aff4c7e10bb71449'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *99
+                - *100
+                - *101
+                events: *163
+                trace: *164
+                reached: 1
+                exchanges: &167 [*21, {slot: B, request: POST /stampede, status: 500, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>500 Internal Server Error</title>\n<h1>Internal Server Error</h1>\n<p>The server encountered an internal error and was unable to complete your request. Either the server is overloaded or there is an error in the application.</p>\n"}]
+                endings: &168 {A: *5, B: {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 500\n"}}
+                logs:
+                  B: "[2027-01-01 19:24:52,547] ERROR in app: Exception on /stampede [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 246, in stampede\n    with lease(), connect() as db:\n  File \"/usr/lib/python3.11/contextlib.py\", line 137, in __enter__\n    return next(self.gen)\n           ^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 86, in lease\n    token = acquire(ttl)\n            ^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 76, in acquire\n    require(store.set(KEY, token, nx=True, ex=ttl))\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1437, in read_response\n    raise response\nredis.exceptions.ResponseError: REJECTED locklab_source_probe\n127.0.0.1 - - [01/Jan/2027 19:24:52] \"\e[35m\e[1mPOST /stampede HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798831492.2291012, length: 0.8119866847991943}
+                  changes:
+                  - *51
+                  - *24
+                  - {table: *8, row: ["34", "2"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: [[[0, !bytes 'shop:size'], "2"]]
+                  expired_keys: []
+                  ports: *25
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *166
+                  states: [[[Absent], [Absent]], [[Absent], [{Expiring: 2993}]], [[{Expiring: 9869}], [{Expiring: 9840}]], [[{Expiring: 9771}], [{Expiring: 9766}]], [[{Expiring: 15982}], [{Expiring: 15980}]], [[{Expiring: 15902}], [{Expiring: 15878}]], [[{Expiring: 15863}], [{Expiring: 15854}]], [[{Expiring: 15849}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+            has_references: false
+          - trial: {plan: *140, conditions: &169 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Disconnect}}, is_replay: false}
+            run:
+              Ok:
+                plan: *140
+                fault: null
+                steps:
+                - *27
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 3ead2cfbf8674afa9e7\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "3ead2cfbf8674afa9e708a5e705af46c", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *28
+                - *29
+                - *98
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 9eba6fb30abc4684bf4\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "9eba6fb30abc4684bf4bef856c1c65d0", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
+                - *30
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 3ead2cfbf8674afa9e7\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "3ead2cfbf8674afa9e708a5e705af46c"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *99
+                - *100
+                - *101
+                events: *163
+                trace: *164
+                reached: 1
+                exchanges: *167
+                endings: *168
+                logs:
+                  B: "[2027-01-01 19:24:53,536] ERROR in app: Exception on /stampede [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 246, in stampede\n    with lease(), connect() as db:\n  File \"/usr/lib/python3.11/contextlib.py\", line 137, in __enter__\n    return next(self.gen)\n           ^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 86, in lease\n    token = acquire(ttl)\n            ^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/shop.py\", line 76, in acquire\n    require(store.set(KEY, token, nx=True, ex=ttl))\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 132, in call_with_retry\n    raise error\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1407, in read_response\n    response = self._parser.read_response(\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 238, in read_response\n    self.read_from_socket(timeout=timeout)\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 194, in read_from_socket\n    raise ConnectionError(SERVER_CLOSED_CONNECTION_ERROR)\nredis.exceptions.ConnectionError: Connection closed by server.\n127.0.0.1 - - [01/Jan/2027 19:24:53] \"\e[35m\e[1mPOST /stampede HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798831493.1347275, length: 0.7624948024749756}
+                  changes:
+                  - *51
+                  - *24
+                  - {table: *8, row: ["35", "2"], count: 1}
+                  calls: []
+                  violation: null
+                  keys: [[[0, !bytes 'shop:size'], "2"]]
+                  expired_keys: []
+                  ports: *25
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *169
+                  states: [[[Absent], [Absent]], [[Absent], [{Expiring: 2999}]], [[{Expiring: 9900}], [{Expiring: 9892}]], [[{Expiring: 9795}], [{Expiring: 9793}]], [[{Expiring: 15984}], [{Expiring: 15983}]], [[{Expiring: 15956}], [{Expiring: 15935}]], [[{Expiring: 15932}], [{Expiring: 15915}]], [[{Expiring: 15900}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
         sources:
           "0":

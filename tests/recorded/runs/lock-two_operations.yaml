@@ -17,61 +17,61 @@ Checked:
   requests: []
   pairs:
   - operations: [[ship, ship], false]
-    progress: &73 {coverage: {run: [4, 0], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    progress: &80 {coverage: {run: [4, 0], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
     evidence:
       serial: &30
       - plan: &16 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 6c234d8a793a426e9b0\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6c234d8a793a426e9b030a43861ab691", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 2c9d522705024320883\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "2c9d522705024320883061f0169fb1af", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &17 {slot: A, statement: &1 {Sql: [[SELECT 1 FROM closings, []]]}, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &2 {Rows: {columns: ["?column?"], first: [], count: 0}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &18 {slot: A, statement: &3 {Sql: [[INSERT INTO closings VALUES ($1) ON CONFLICT DO NOTHING, ["'shipped'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &4 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &19 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 6c234d8a793a426e9b0\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "6c234d8a793a426e9b030a43861ab691"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 6706badc4c2b40da837\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6706badc4c2b40da837385d80b71c0b5", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 2c9d522705024320883\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "2c9d522705024320883061f0169fb1af"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 0cb37638fbab4312891\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "0cb37638fbab43128913319d445023d2", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &20 {slot: B, statement: *1, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: &5 {Rows: {columns: ["?column?"], first: ["1"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &21 {slot: B, statement: {Sql: [[ROLLBACK, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 6706badc4c2b40da837\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "6706badc4c2b40da837385d80b71c0b5"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 0cb37638fbab4312891\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "0cb37638fbab43128913319d445023d2"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: &22 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Ended: B}]
         trace: &23
         - &27 [{id: &9 {actor: A, label: 2982580327, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
         - &28 [{id: &10 {actor: A, label: 3548344852, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &49 [{id: &26 {actor: A, label: 713977781, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - &69 [{id: &29 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - &48 [{id: &26 {actor: A, label: 713977781, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - &49 [{id: &29 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
         - [{id: &11 {actor: A, label: 3734284756, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
         - [{id: &6 {actor: B, label: 2982580327, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         - [{id: &7 {actor: B, label: 3548344852, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
-        - [{id: &53 {actor: B, label: 2093668477, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 7]
+        - [{id: &50 {actor: B, label: 2093668477, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 7]
         - [{id: &8 {actor: B, label: 3734284756, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 8]
         reached: 0
-        exchanges: &24 [&114 {slot: A, request: POST /close/shipped, status: 201, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'sold'}, {slot: B, request: POST /close/shipped, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>409 Conflict</title>\n<h1>Conflict</h1>\n<p>A conflict happened while processing the request. The resource might have been modified while the request was being processed.</p>\n"}]
+        exchanges: &24 [&76 {slot: A, request: POST /close/shipped, status: 201, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'sold'}, {slot: B, request: POST /close/shipped, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>409 Conflict</title>\n<h1>Conflict</h1>\n<p>A conflict happened while processing the request. The resource might have been modified while the request was being processed.</p>\n"}]
         endings: &25 {A: &13 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: &12 {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
         logs: {}
         state:
-          clock: {start: 1798793715.7915037, length: 0.38353800773620605}
-          changes: &14 [&126 {table: &74 {name: closings, columns: [{name: state, is_key: true, data_type: "", is_generated: false}], quoted: public.closings, is_view: false}, row: [shipped], count: 1}]
+          clock: {start: 1798831716.754931, length: 0.1278519630432129}
+          changes: &14 [&132 {table: &81 {name: closings, columns: [{name: state, is_key: true, data_type: "", is_generated: false}], quoted: public.closings, is_view: false}, row: [shipped], count: 1}]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &15 [13258, 15879, 20922, 24250, 33633, 34791, 35629, 37087, 37517, 37741, 39395, 39639, 42139, 42627, 42743, 43419, 43601, 44655, 45637, 46057, 46599, 46875]
+          ports: &15 [15167, 18979, 23490, 28383, 32857, 33253, 33659, 34203, 34817, 35077, 35275, 36211, 36445, 37753, 38241, 38861, 39005, 39159, 39899, 40293, 41569, 43265]
           delay_queues: []
           has_unread_keys: false
-      - plan: &75 {order: [B, A], pauses: [], swaps_workers: false}
+      - plan: &82 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 5b5dcfbe4007450f926\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "5b5dcfbe4007450f9265d1d30b0f3fa0", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - &76 {slot: B, statement: *1, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 76e7cb11bce44c39b5c\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "76e7cb11bce44c39b5c06133e2a91723", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - &83 {slot: B, statement: *1, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *3, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &78 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 5b5dcfbe4007450f926\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "5b5dcfbe4007450f9265d1d30b0f3fa0"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item c73f2583821d4a0488b\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c73f2583821d4a0488bd34163eacbe45', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - &79 {slot: A, statement: *1, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &80 {slot: A, statement: {Sql: [[ROLLBACK, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c73f2583821d4a0488b\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c73f2583821d4a0488bd34163eacbe45'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        events: &81 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Ended: A}]
-        trace: &82
+        - &85 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 76e7cb11bce44c39b5c\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "76e7cb11bce44c39b5c06133e2a91723"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item afa0fb6bbb9e47f8923\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'afa0fb6bbb9e47f8923230d1f4cfa6de', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - &86 {slot: A, statement: *1, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &87 {slot: A, statement: {Sql: [[ROLLBACK, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item afa0fb6bbb9e47f8923\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'afa0fb6bbb9e47f8923230d1f4cfa6de'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        events: &88 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Ended: A}]
+        trace: &89
         - [{id: *6, position: 0, pauses_before: 0, is_uncontended: false}, 0]
         - [{id: *7, position: 0, pauses_before: 0, is_uncontended: false}, 1]
         - [{id: &38 {actor: B, label: 713977781, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
@@ -86,7 +86,7 @@ Checked:
         endings: &45 {A: *12, B: *13}
         logs: {}
         state:
-          clock: {start: 1798793716.2813823, length: 0.5124342441558838}
+          clock: {start: 1798831716.8900917, length: 0.10722208023071289}
           changes: *14
           calls: []
           violation: null
@@ -98,15 +98,15 @@ Checked:
       - plan: *16
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 00903eecc3064da0a03\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "00903eecc3064da0a0337d46f5d8c2d7", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 6ae2963e0f95464ab39\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6ae2963e0f95464ab3905123acb8b6fd", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *17
         - *18
         - *19
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 00903eecc3064da0a03\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "00903eecc3064da0a0337d46f5d8c2d7"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 9aea164ae681493181d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "9aea164ae681493181d89525097b1f53", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 6ae2963e0f95464ab39\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "6ae2963e0f95464ab3905123acb8b6fd"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 9a4bb14765f04fae95b\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "9a4bb14765f04fae95b5bed60bfb2e33", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *20
         - *21
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 9aea164ae681493181d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "9aea164ae681493181d89525097b1f53"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 9a4bb14765f04fae95b\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "9a4bb14765f04fae95b5bed60bfb2e33"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: *22
         trace: *23
         reached: 0
@@ -114,7 +114,7 @@ Checked:
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798793711.2379417, length: 0.4581460952758789}
+          clock: {start: 1798831712.57537, length: 0.1447436809539795}
           changes: *14
           calls: []
           violation: null
@@ -127,29 +127,29 @@ Checked:
       entries:
       - Schedule:
           run:
-            plan: &54 {order: [A, B], pauses: [*26], swaps_workers: false}
+            plan: &56 {order: [A, B], pauses: [*26], swaps_workers: false}
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item c1e75358849f4db0921\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c1e75358849f4db0921e3ae3078cdb12', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 214215c6d4e54b79a9f\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "214215c6d4e54b79a9fd1fb99337676f", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *17
             - *18
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 6e19c46b60194b62ae9\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6e19c46b60194b62ae9b8bd1a37481e0", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 03098a3afa9e48769e1\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "03098a3afa9e48769e1dd5e3fc16a489", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
             - *19
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c1e75358849f4db0921\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c1e75358849f4db0921e3ae3078cdb12'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            events: &86 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Ended: A}]
-            trace: &87
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 214215c6d4e54b79a9f\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "214215c6d4e54b79a9fd1fb99337676f"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            events: &73 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Ended: A}]
+            trace: &74
             - *27
             - *28
-            - &59 [&33 {id: *6, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - &62 [&34 {id: *26, position: 0, pauses_before: 1, is_uncontended: true}, 2]
-            - &35 [&52 {id: *29, position: 0, pauses_before: 1, is_uncontended: true}, 4]
+            - &61 [&33 {id: *6, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - &64 [&34 {id: *26, position: 0, pauses_before: 1, is_uncontended: true}, 2]
+            - &35 [&55 {id: *29, position: 0, pauses_before: 1, is_uncontended: true}, 4]
             - &36 [&42 {id: *11, position: 0, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
             exchanges: *24
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798793716.8804328, length: 0.31212568283081055}
+              clock: {start: 1798831717.019802, length: 0.0771327018737793}
               changes: *14
               calls: []
               violation: null
@@ -175,22 +175,23 @@ Checked:
           holder: A
           keys: [[0, !bytes 'shop:item']]
           are_known: false
+          denied: [0]
           runs:
-          - trial: &89 {plan: *16, conditions: &31 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false}, is_replay: false}
+          - trial: &94 {plan: *16, conditions: &31 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false}, is_replay: false}
             run:
               Ok:
                 plan: *16
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 6e23553fa4004081b79\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6e23553fa4004081b79e13860e585696", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 61cdbd471e50497f81e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "61cdbd471e50497f81ef34f528f9fe5c", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *17
                 - *18
                 - *19
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 6e23553fa4004081b79\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "6e23553fa4004081b79e13860e585696"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item dc9982aea0334827879\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'dc9982aea0334827879837b80910c15a', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 61cdbd471e50497f81e\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "61cdbd471e50497f81ef34f528f9fe5c"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item ec97668caecf4dd586a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ec97668caecf4dd586a88271f9c04019', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *20
                 - *21
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item dc9982aea0334827879\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'dc9982aea0334827879837b80910c15a'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item ec97668caecf4dd586a\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'ec97668caecf4dd586a88271f9c04019'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: *22
                 trace: *23
                 reached: 0
@@ -198,7 +199,7 @@ Checked:
                 endings: *25
                 logs: {}
                 state:
-                  clock: {start: 1798793733.287371, length: 0.9331135749816895}
+                  clock: {start: 1798831726.4152734, length: 0.30867600440979004}
                   changes: *14
                   calls: []
                   violation: null
@@ -209,22 +210,22 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *31
-                  states: [[[Absent], [{Expiring: 2988}]], [[{Expiring: 9787}], [{Expiring: 9755}]], [[{Expiring: 9723}], [{Expiring: 9660}]], [[{Expiring: 9646}], [{Expiring: 9642}]], [[{Expiring: 9631}], [Absent]], [[Absent], [{Expiring: 2989}]], [[{Expiring: 9819}], [{Expiring: 9797}]], [[{Expiring: 9762}], [{Expiring: 9730}]], [[{Expiring: 9723}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2992}]], [[{Expiring: 9933}], [{Expiring: 9921}]], [[{Expiring: 9909}], [{Expiring: 9903}]], [[{Expiring: 9902}], [{Expiring: 9888}]], [[{Expiring: 9867}], [Absent]], [[Absent], [{Expiring: 2999}]], [[{Expiring: 9938}], [{Expiring: 9933}]], [[{Expiring: 9931}], [{Expiring: 9929}]], [[{Expiring: 9913}], [Absent]]]
             has_references: false
-          - trial: &90 {plan: &32 {order: [A, B], pauses: [*10], swaps_workers: false}, conditions: *31, is_replay: false}
+          - trial: &96 {plan: &32 {order: [A, B], pauses: [*10], swaps_workers: false}, conditions: *31, is_replay: false}
             run:
               Ok:
                 plan: *32
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 1fc1756df6e44e49a83\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1fc1756df6e44e49a83c8176677f24f7", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 38fc54a2952e446e994\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "38fc54a2952e446e99423a73580d60a9", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *17
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 26f68b073d414ad48d0\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "26f68b073d414ad48d045dde6cd15957", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 4a110ac0841a466a804\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "4a110ac0841a466a80498b79c88396a0", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *18
                 - *19
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 1fc1756df6e44e49a83\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "1fc1756df6e44e49a83c8176677f24f7"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: &91 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Ended: B}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}]
-                trace: &92
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 38fc54a2952e446e994\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "38fc54a2952e446e99423a73580d60a9"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: &97 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Ended: B}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}]
+                trace: &98
                 - *27
                 - &37 [*33, 2]
                 - &40 [{id: *10, position: 0, pauses_before: 1, is_uncontended: true}, 1]
@@ -236,7 +237,7 @@ Checked:
                 endings: *25
                 logs: {}
                 state:
-                  clock: {start: 1798793734.3232996, length: 0.41258740425109863}
+                  clock: {start: 1798831726.7517521, length: 0.25871992111206055}
                   changes: *14
                   calls: []
                   violation: null
@@ -247,40 +248,40 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *31
-                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9838}], [{Expiring: 9822}]], [[{Expiring: 9804}], [{Expiring: 9796}]], [[{Expiring: 9776}], [{Expiring: 9743}]], [[{Expiring: 9732}], [{Expiring: 9701}]], [[{Expiring: 9667}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9954}], [{Expiring: 9953}]], [[{Expiring: 9942}], [{Expiring: 9913}]], [[{Expiring: 9908}], [{Expiring: 9895}]], [[{Expiring: 9881}], [{Expiring: 9874}]], [[{Expiring: 9854}], [Absent]]]
             has_references: false
-          - trial: &93 {plan: *32, conditions: &46 {keys: [[0, !bytes 'shop:item']], expiring: [0], is_real_time: false}, is_replay: false}
+          - trial: &99 {plan: *32, conditions: &46 {keys: [[0, !bytes 'shop:item']], expiring: [0], is_real_time: false}, is_replay: false}
             run:
               Ok:
                 plan: *32
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 99df193b03c74064bbc\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "99df193b03c74064bbc7a49681ecf35e", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - &94 {slot: A, statement: *1, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item d0f6a27a95cf494cb80\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd0f6a27a95cf494cb80e6b24ecc9f2f0', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - &48 {slot: B, statement: *1, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - &56 {slot: B, statement: *3, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *4, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - &57 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item d0f6a27a95cf494cb80\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'd0f6a27a95cf494cb80e6b24ecc9f2f0'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - &58 {slot: A, statement: {Sql: [[ROLLBACK, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 99df193b03c74064bbc\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "99df193b03c74064bbc7a49681ecf35e"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                events: &95 [{Answered: 0}, {Paused: 1}, {LockExpired: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}, {Answered: 1}, {Answered: 7}, {Answered: 8}, {Ended: A}]
-                trace: &96
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 9a9ef17616da4d47a8c\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "9a9ef17616da4d47a8c626466e88f247", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - &100 {slot: A, statement: *1, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 897ed42607744b47818\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "897ed42607744b47818987146b7f01e8", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - &52 {slot: B, statement: *1, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - &58 {slot: B, statement: *3, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *4, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - &59 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 897ed42607744b47818\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "897ed42607744b47818987146b7f01e8"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - &60 {slot: A, statement: {Sql: [[ROLLBACK, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 9a9ef17616da4d47a8c\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "9a9ef17616da4d47a8c626466e88f247"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                events: &101 [{Answered: 0}, {Paused: 1}, {LockExpired: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}, {Answered: 1}, {Answered: 7}, {Answered: 8}, {Ended: A}]
+                trace: &102
                 - *27
                 - *37
-                - [&50 {id: *7, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-                - [&51 {id: *38, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-                - [&60 {id: *39, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-                - [&61 {id: *8, position: 1, pauses_before: 1, is_uncontended: false}, 6]
+                - [&53 {id: *7, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+                - [&54 {id: *38, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+                - [&62 {id: *39, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+                - [&63 {id: *8, position: 1, pauses_before: 1, is_uncontended: false}, 6]
                 - *40
-                - [&63 {id: *41, position: 0, pauses_before: 1, is_uncontended: true}, 7]
+                - [&65 {id: *41, position: 0, pauses_before: 1, is_uncontended: true}, 7]
                 - [*42, 8]
                 reached: 1
-                exchanges: &64 [*43, *44]
+                exchanges: &66 [*43, *44]
                 endings: *45
                 logs: {}
                 state:
-                  clock: {start: 1798793734.8210506, length: 0.6472945213317871}
+                  clock: {start: 1798831727.0765448, length: 0.571242094039917}
                   changes: *14
                   calls: []
                   violation: null
@@ -291,42 +292,86 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *46
-                  states: [[[Absent], [{Expiring: 2989}]], [[Absent], [{Expiring: 2995}]], [[{Expiring: 9873}], [{Expiring: 9860}]], [[{Expiring: 9849}], [{Expiring: 9827}]], [[{Expiring: 9808}], [{Expiring: 9790}]], [[{Expiring: 9762}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2995}]], [[Absent], [{Expiring: 2991}]], [[{Expiring: 9900}], [{Expiring: 9880}]], [[{Expiring: 9874}], [{Expiring: 9849}]], [[{Expiring: 9826}], [{Expiring: 9810}]], [[{Expiring: 9788}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
-          - trial: &99 {plan: &47 {order: [A, B], pauses: [*29], swaps_workers: false}, conditions: *46, is_replay: false}
+          - trial: &106 {plan: &47 {order: [A, B], pauses: [*11, *7], swaps_workers: false}, conditions: *46, is_replay: false}
             run:
               Ok:
                 plan: *47
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item a9e863c0a18a4fae9ef\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a9e863c0a18a4fae9ef01b795b90c02c', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item e73726d8c41d4af18c2\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'e73726d8c41d4af18c297be78f36d51a', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *17
                 - *18
                 - *19
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item cda5b891fc0d43c296b\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'cda5b891fc0d43c296b32d0ec5043899', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *48
-                - &66 {slot: B, statement: *3, preamble: [], session: {Sql: 4}, stage: Delivered, reply: &55 {Written: {matched: 0, changed: 0}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item a9e863c0a18a4fae9ef\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'a9e863c0a18a4fae9ef01b795b90c02c'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item e73726d8c41d4af18c2\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'e73726d8c41d4af18c297be78f36d51a'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item bc659f3fba9e4f9393e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'bc659f3fba9e4f9393e790486c4265ff', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *20
                 - *21
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item cda5b891fc0d43c296b\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'cda5b891fc0d43c296b32d0ec5043899'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: &100 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 4}, {Answered: 5}, {Waited: 6}, {Answered: 3}, {Answered: 6}, {Answered: 7}, {Ended: A}, {Answered: 8}, {Answered: 9}, {Ended: B}]
-                trace: &101
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item bc659f3fba9e4f9393e\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'bc659f3fba9e4f9393e790486c4265ff'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: &107 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {LockExpired: A}, {Answered: 5}, {Paused: 6}, {Answered: 4}, {Ended: A}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Ended: B}]
+                trace: &108
                 - *27
                 - *28
+                - *48
                 - *49
-                - &120 [*33, 4]
-                - &121 [*50, 5]
-                - &122 [*51, 6]
-                - &123 [*52, 3]
+                - [*33, 5]
+                - [&70 {id: *11, position: 0, pauses_before: 2, is_uncontended: false}, 4]
+                - [{id: *7, position: 1, pauses_before: 2, is_uncontended: true}, 6]
+                - [&71 {id: *50, position: 1, pauses_before: 2, is_uncontended: true}, 7]
+                - [&72 {id: *8, position: 1, pauses_before: 2, is_uncontended: true}, 8]
+                reached: 2
+                exchanges: *24
+                endings: *25
+                logs: {}
+                state:
+                  clock: {start: 1798831727.7377434, length: 0.38442420959472656}
+                  changes: *14
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *15
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *46
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9881}], [{Expiring: 9870}]], [[{Expiring: 9862}], [{Expiring: 9851}]], [[{Expiring: 9831}], [{Expiring: 9829}]], [[Absent], [{Expiring: 2986}]], [[{Expiring: 9917}], [{Expiring: 9914}]], [[{Expiring: 9896}], [{Expiring: 9894}]], &105 [[{Expiring: 9890}], [{Expiring: 9886}]], [[{Expiring: 9879}], [Absent]]]
+            has_references: false
+          - trial: &109 {plan: &51 {order: [A, B], pauses: [*29], swaps_workers: false}, conditions: *46, is_replay: false}
+            run:
+              Ok:
+                plan: *51
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item d99ae03d8a024eb2909\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd99ae03d8a024eb290990e081f701754', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *17
+                - *18
+                - *19
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 13fa58164a9b4b239e3\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "13fa58164a9b4b239e3611bb5739d7ce", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *52
+                - &68 {slot: B, statement: *3, preamble: [], session: {Sql: 4}, stage: Delivered, reply: &57 {Written: {matched: 0, changed: 0}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item d99ae03d8a024eb2909\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'd99ae03d8a024eb290990e081f701754'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *21
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 13fa58164a9b4b239e3\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "13fa58164a9b4b239e3611bb5739d7ce"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: &110 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 4}, {Answered: 5}, {Waited: 6}, {Answered: 3}, {Answered: 6}, {Answered: 7}, {Ended: A}, {Answered: 8}, {Answered: 9}, {Ended: B}]
+                trace: &111
+                - *27
+                - *28
+                - *48
+                - &126 [*33, 4]
+                - &127 [*53, 5]
+                - &128 [*54, 6]
+                - &129 [*55, 3]
                 - [{id: *11, position: 0, pauses_before: 1, is_uncontended: false}, 7]
-                - [{id: *53, position: 1, pauses_before: 1, is_uncontended: true}, 8]
+                - [{id: *50, position: 1, pauses_before: 1, is_uncontended: true}, 8]
                 - [{id: *8, position: 1, pauses_before: 1, is_uncontended: true}, 9]
                 reached: 1
                 exchanges: *24
                 endings: *25
                 logs: {}
                 state:
-                  clock: {start: 1798793735.5535944, length: 0.5926635265350342}
+                  clock: {start: 1798831730.3003373, length: 0.5032925605773926}
                   changes: *14
                   calls: []
                   violation: null
@@ -337,42 +382,42 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *46
-                  states: [[[Absent], [{Expiring: 2975}]], [[{Expiring: 9896}], [{Expiring: 9877}]], [[{Expiring: 9870}], [{Expiring: 9853}]], [[Absent], [{Expiring: 2976}]], [[{Expiring: 9928}], [{Expiring: 9897}]], [[{Expiring: 9896}], [{Expiring: 9886}]], [[{Expiring: 9848}], [{Expiring: 9842}]], [[{Expiring: 9835}], [{Expiring: 9822}]], [[{Expiring: 9786}], [{Expiring: 9782}]], [[{Expiring: 9760}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2986}]], [[{Expiring: 9927}], [{Expiring: 9923}]], [[{Expiring: 9903}], [{Expiring: 9880}]], [[Absent], [{Expiring: 2999}]], [[{Expiring: 9866}], [{Expiring: 9863}]], [[{Expiring: 9858}], [{Expiring: 9852}]], [[{Expiring: 9833}], [{Expiring: 9807}]], [[{Expiring: 9797}], [{Expiring: 9791}]], [[{Expiring: 9748}], [{Expiring: 9731}]], [[{Expiring: 9719}], [Absent]]]
             has_references: false
-          - trial: &102 {plan: *54, conditions: *46, is_replay: false}
+          - trial: &112 {plan: *56, conditions: *46, is_replay: false}
             run:
               Ok:
-                plan: *54
+                plan: *56
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item c4cc9a26f2fc4368a46\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c4cc9a26f2fc4368a469c0c6e0147f7d', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item c2a5b35baf40445ca9b\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c2a5b35baf40445ca9be38081d1bad26', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *17
-                - {slot: A, statement: *3, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *55, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 8ea4d3a34a3c4b2f9cd\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8ea4d3a34a3c4b2f9cd424bfaa4dc018", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *48
-                - *56
-                - *57
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 8ea4d3a34a3c4b2f9cd\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "8ea4d3a34a3c4b2f9cd424bfaa4dc018"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: *3, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *57, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 5f33ae0ecfdc422e88a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "5f33ae0ecfdc422e88a4c99226da149d", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *52
                 - *58
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c4cc9a26f2fc4368a46\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c4cc9a26f2fc4368a469c0c6e0147f7d'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                events: &104 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {LockExpired: A}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}, {Answered: 2}, {Answered: 8}, {Answered: 9}, {Ended: A}]
-                trace: &105
+                - *59
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 5f33ae0ecfdc422e88a\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "5f33ae0ecfdc422e88a4c99226da149d"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *60
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c2a5b35baf40445ca9b\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c2a5b35baf40445ca9be38081d1bad26'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                events: &114 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {LockExpired: A}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}, {Answered: 2}, {Answered: 8}, {Answered: 9}, {Ended: A}]
+                trace: &115
                 - *27
                 - *28
-                - *59
-                - &67 [*50, 4]
-                - [*51, 5]
-                - [*60, 6]
-                - [*61, 7]
-                - *62
-                - [*63, 8]
-                - &124 [*42, 9]
+                - *61
+                - &69 [*53, 4]
+                - [*54, 5]
+                - [*62, 6]
+                - [*63, 7]
+                - *64
+                - [*65, 8]
+                - &130 [*42, 9]
                 reached: 1
-                exchanges: *64
+                exchanges: *66
                 endings: *45
                 logs: {}
                 state:
-                  clock: {start: 1798793736.244463, length: 0.6441326141357422}
+                  clock: {start: 1798831730.8756711, length: 0.6173169612884521}
                   changes: *14
                   calls: []
                   violation: null
@@ -383,42 +428,42 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *46
-                  states: [[[Absent], [{Expiring: 2998}]], [[{Expiring: 9868}], [{Expiring: 9845}]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9916}], [{Expiring: 9907}]], [[{Expiring: 9886}], [{Expiring: 9875}]], [[{Expiring: 9859}], [{Expiring: 9851}]], [[{Expiring: 9834}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2997}]], [[{Expiring: 9853}], [{Expiring: 9843}]], [[Absent], [{Expiring: 2999}]], [[{Expiring: 9836}], [{Expiring: 9816}]], [[{Expiring: 9795}], [{Expiring: 9783}]], &95 [[{Expiring: 9777}], [{Expiring: 9770}]], [[{Expiring: 9753}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
-          - trial: &107 {plan: &65 {order: [A, B], pauses: [*26, *38], swaps_workers: false}, conditions: *46, is_replay: false}
+          - trial: &117 {plan: &67 {order: [A, B], pauses: [*26, *38], swaps_workers: false}, conditions: *46, is_replay: false}
             run:
               Ok:
-                plan: *65
+                plan: *67
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item ec31579d10fc4d87bf2\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ec31579d10fc4d87bf2da7cb2a3972ba', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 91ae6babbf2d41bb9dd\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "91ae6babbf2d41bb9dd2af3771eda49b", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *17
                 - *18
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item d0b16c687f7c418084d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd0b16c687f7c418084d8895d1f58eab8', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *48
-                - *66
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 4df9ae1427a04beca3f\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "4df9ae1427a04beca3fb2dddf324dd50", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *52
+                - *68
                 - *19
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item ec31579d10fc4d87bf2\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'ec31579d10fc4d87bf2da7cb2a3972ba'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 91ae6babbf2d41bb9dd\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "91ae6babbf2d41bb9dd2af3771eda49b"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *21
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item d0b16c687f7c418084d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'd0b16c687f7c418084d8895d1f58eab8'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: &109 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {LockExpired: A}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {Answered: 2}, {Answered: 6}, {Answered: 7}, {Ended: A}, {Answered: 5}, {Answered: 8}, {Answered: 9}, {Ended: B}]
-                trace: &110
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 4df9ae1427a04beca3f\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "4df9ae1427a04beca3fb2dddf324dd50"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: &119 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {LockExpired: A}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {Answered: 2}, {Answered: 6}, {Answered: 7}, {Ended: A}, {Answered: 5}, {Answered: 8}, {Answered: 9}, {Ended: B}]
+                trace: &120
                 - *27
                 - *28
-                - *59
-                - *67
+                - *61
+                - *69
                 - [{id: *26, position: 0, pauses_before: 2, is_uncontended: false}, 2]
                 - [{id: *29, position: 0, pauses_before: 2, is_uncontended: false}, 6]
-                - [&70 {id: *11, position: 0, pauses_before: 2, is_uncontended: false}, 7]
+                - [*70, 7]
                 - [{id: *38, position: 1, pauses_before: 2, is_uncontended: true}, 5]
-                - [&71 {id: *53, position: 1, pauses_before: 2, is_uncontended: true}, 8]
-                - [&72 {id: *8, position: 1, pauses_before: 2, is_uncontended: true}, 9]
+                - [*71, 8]
+                - [*72, 9]
                 reached: 2
                 exchanges: *24
                 endings: *25
                 logs: {}
                 state:
-                  clock: {start: 1798793737.0019426, length: 0.8239810466766357}
+                  clock: {start: 1798831731.5563743, length: 0.4066789150238037}
                   changes: *14
                   calls: []
                   violation: null
@@ -429,40 +474,28 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *46
-                  states: [[[Absent], [{Expiring: 2972}]], [[{Expiring: 9833}], [{Expiring: 9816}]], [[Absent], [{Expiring: 2997}]], [[{Expiring: 9812}], [{Expiring: 9771}]], [[{Expiring: 9767}], [{Expiring: 9749}]], [[{Expiring: 9735}], [{Expiring: 9711}]], [[{Expiring: 9690}], [{Expiring: 9655}]], [[{Expiring: 9624}], [{Expiring: 9610}]], [[{Expiring: 9609}], [{Expiring: 9607}]], [[{Expiring: 9596}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2995}]], [[{Expiring: 9903}], [{Expiring: 9891}]], [[Absent], [{Expiring: 2999}]], [[{Expiring: 9895}], [{Expiring: 9877}]], [[{Expiring: 9856}], [{Expiring: 9832}]], [[{Expiring: 9829}], [{Expiring: 9809}]], [[{Expiring: 9799}], [{Expiring: 9796}]], [[{Expiring: 9783}], [{Expiring: 9781}]], [[{Expiring: 9776}], [{Expiring: 9774}]], [[{Expiring: 9760}], [Absent]]]
             has_references: false
-          - trial: &111 {plan: &68 {order: [A, B], pauses: [*11, *7], swaps_workers: false}, conditions: *46, is_replay: false}
+          - trial: {plan: *56, conditions: &75 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Timeout}}, is_replay: false}
             run:
               Ok:
-                plan: *68
+                plan: *56
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item da112fd5ebd64d4ba6b\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'da112fd5ebd64d4ba6b039b5180a9e83', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item d19530d6d3c044ff948\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd19530d6d3c044ff948b91ac0b90b407', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *17
                 - *18
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 1211fe8239ea4e1fa8e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1211fe8239ea4e1fa8ed2fe5e3b54dbe", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *19
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item da112fd5ebd64d4ba6b\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'da112fd5ebd64d4ba6b039b5180a9e83'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 33d67ca6e73848f7834\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "33d67ca6e73848f783475972d97b6f6e", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *20
-                - *21
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 33d67ca6e73848f7834\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "33d67ca6e73848f783475972d97b6f6e"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: &112 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {LockExpired: A}, {Answered: 5}, {Paused: 6}, {Answered: 4}, {Ended: A}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Ended: B}]
-                trace: &113
-                - *27
-                - *28
-                - *49
-                - *69
-                - [*33, 5]
-                - [*70, 4]
-                - [{id: *7, position: 1, pauses_before: 2, is_uncontended: true}, 6]
-                - [*71, 7]
-                - [*72, 8]
-                reached: 2
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item d19530d6d3c044ff948\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'd19530d6d3c044ff948b91ac0b90b407'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *73
+                trace: *74
+                reached: 1
                 exchanges: *24
                 endings: *25
                 logs: {}
                 state:
-                  clock: {start: 1798793737.9424443, length: 0.6902186870574951}
+                  clock: {start: 1798831735.9860487, length: 0.27617359161376953}
                   changes: *14
                   calls: []
                   violation: null
@@ -472,41 +505,107 @@ Checked:
                   delay_queues: []
                   has_unread_keys: false
                 lock_watch:
-                  conditions: *46
-                  states: [[[Absent], [{Expiring: 2990}]], [[{Expiring: 9838}], [{Expiring: 9835}]], [[{Expiring: 9831}], [{Expiring: 9808}]], [[{Expiring: 9799}], [{Expiring: 9761}]], [[Absent], [{Expiring: 2997}]], [[{Expiring: 9894}], [{Expiring: 9874}]], [[{Expiring: 9809}], [{Expiring: 9782}]], [[{Expiring: 9774}], [{Expiring: 9750}]], [[{Expiring: 9724}], [Absent]]]
+                  conditions: *75
+                  states: [[[Absent], [{Expiring: 2996}]], [[{Expiring: 9873}], [{Expiring: 9868}]], [[{Expiring: 15985}], [{Expiring: 15981}]], [[{Expiring: 15955}], [{Expiring: 15948}]], [[{Expiring: 15935}], [{Expiring: 15934}]], [[{Expiring: 15920}], [Absent]]]
+            has_references: false
+          - trial: {plan: *56, conditions: &77 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Error}}, is_replay: false}
+            run:
+              Ok:
+                plan: *56
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item dba5aea3059944b2abe\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'dba5aea3059944b2abe062c76221ae1f', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *17
+                - *18
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 01b30d79a8034313a36\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "01b30d79a8034313a36efa2a9de0e491", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Error: {message: locklab_source_probe, conflict: null}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: Reject, overlaps_job: false, follows_response: false}
+                - *19
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item dba5aea3059944b2abe\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'dba5aea3059944b2abe062c76221ae1f'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *73
+                trace: *74
+                reached: 1
+                exchanges: &78 [*76, {slot: B, request: POST /close/shipped, status: 500, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>500 Internal Server Error</title>\n<h1>Internal Server Error</h1>\n<p>The server encountered an internal error and was unable to complete your request. Either the server is overloaded or there is an error in the application.</p>\n"}]
+                endings: *25
+                logs:
+                  B: "[2027-01-01 19:28:56,602] ERROR in app: Exception on /close/shipped [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/two/../shop.py\", line 405, in close\n    with lease(), connect() as db:\n  File \"/usr/lib/python3.11/contextlib.py\", line 137, in __enter__\n    return next(self.gen)\n           ^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/two/../shop.py\", line 86, in lease\n    token = acquire(ttl)\n            ^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/two/../shop.py\", line 76, in acquire\n    require(store.set(KEY, token, nx=True, ex=ttl))\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1437, in read_response\n    raise response\nredis.exceptions.ResponseError: REJECTED locklab_source_probe\n127.0.0.1 - - [01/Jan/2027 19:28:56] \"\e[35m\e[1mPOST /close/shipped HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798831736.34937, length: 0.6073205471038818}
+                  changes: *14
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *15
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *77
+                  states: [[[Absent], [{Expiring: 2993}]], [[{Expiring: 9865}], [{Expiring: 9845}]], [[{Expiring: 15977}], [{Expiring: 15975}]], [[{Expiring: 15877}], [{Expiring: 15868}]], [[{Expiring: 15865}], [{Expiring: 15856}]], [[{Expiring: 15831}], [Absent]]]
+            has_references: false
+          - trial: {plan: *56, conditions: &79 {keys: [[0, !bytes 'shop:item']], expiring: [], is_real_time: false, denial: {key: 0, failure: Disconnect}}, is_replay: false}
+            run:
+              Ok:
+                plan: *56
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item fcbd7fca11c148a7928\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'fcbd7fca11c148a7928f573d2b2052bc', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *17
+                - *18
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item ae143fe6e2524986b51\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ae143fe6e2524986b51288db8d07d829', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
+                - *19
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item fcbd7fca11c148a7928\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'fcbd7fca11c148a7928f573d2b2052bc'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *73
+                trace: *74
+                reached: 1
+                exchanges: *78
+                endings: *25
+                logs:
+                  B: "[2027-01-01 19:28:57,104] ERROR in app: Exception on /close/shipped [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/two/../shop.py\", line 405, in close\n    with lease(), connect() as db:\n  File \"/usr/lib/python3.11/contextlib.py\", line 137, in __enter__\n    return next(self.gen)\n           ^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/two/../shop.py\", line 86, in lease\n    token = acquire(ttl)\n            ^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/two/../shop.py\", line 76, in acquire\n    require(store.set(KEY, token, nx=True, ex=ttl))\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 132, in call_with_retry\n    raise error\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1407, in read_response\n    response = self._parser.read_response(\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 238, in read_response\n    self.read_from_socket(timeout=timeout)\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 194, in read_from_socket\n    raise ConnectionError(SERVER_CLOSED_CONNECTION_ERROR)\nredis.exceptions.ConnectionError: Connection closed by server.\n127.0.0.1 - - [01/Jan/2027 19:28:57] \"\e[35m\e[1mPOST /close/shipped HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798831737.0019915, length: 0.3279085159301758}
+                  changes: *14
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *15
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *79
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9953}], [{Expiring: 9947}]], [[{Expiring: 15984}], [{Expiring: 15982}]], [[{Expiring: 15948}], [{Expiring: 15944}]], [[{Expiring: 15940}], [{Expiring: 15939}]], [[{Expiring: 15933}], [Absent]]]
             has_references: false
         sources:
           "0":
             was_tried: true
-            traces: [[*9, [{file: "/locklab/tests/check-app/locks/shop.py", line: 76, function: acquire, is_package: true}, {file: "/locklab/tests/check-app/locks/shop.py", line: 86, function: lease, is_package: true}, {file: "/locklab/tests/check-app/locks/shop.py", line: 388, function: close, is_package: true}]]]
+            traces: [[*9, [{file: "/locklab/tests/fixtures/apps/locks/shop.py", line: 76, function: acquire, is_package: true}, {file: "/locklab/tests/fixtures/apps/locks/shop.py", line: 86, function: lease, is_package: true}, {file: "/locklab/tests/fixtures/apps/locks/shop.py", line: 405, function: close, is_package: true}]]]
             naming_table: []
         failure: null
   - operations: [[cancel, cancel], false]
-    progress: *73
+    progress: *80
     background_tables: []
     evidence:
-      serial: &88
+      serial: &93
       - plan: *16
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item b974e4b20e57413eb5e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'b974e4b20e57413eb5ec60664e35908f', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 002c63cb830844bfa98\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "002c63cb830844bfa988e239d983d16c", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *17
-        - &84 {slot: A, statement: &77 {Sql: [[INSERT INTO closings VALUES ($1) ON CONFLICT DO NOTHING, ["'cancelled'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &91 {slot: A, statement: &84 {Sql: [[INSERT INTO closings VALUES ($1) ON CONFLICT DO NOTHING, ["'cancelled'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *19
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item b974e4b20e57413eb5e\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'b974e4b20e57413eb5ec60664e35908f'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 1e67633785264330910\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1e6763378526433091090c8012a32f25", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 002c63cb830844bfa98\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "002c63cb830844bfa988e239d983d16c"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 83a2003f8cde4834a59\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "83a2003f8cde4834a5942ccd27380f3f", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *20
         - *21
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 1e67633785264330910\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "1e6763378526433091090c8012a32f25"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 83a2003f8cde4834a59\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "83a2003f8cde4834a5942ccd27380f3f"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: *22
         trace: *23
         reached: 0
-        exchanges: &85 [{slot: A, request: POST /close/cancelled, status: 201, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'sold'}, &115 {slot: B, request: POST /close/cancelled, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>409 Conflict</title>\n<h1>Conflict</h1>\n<p>A conflict happened while processing the request. The resource might have been modified while the request was being processed.</p>\n"}]
+        exchanges: &92 [{slot: A, request: POST /close/cancelled, status: 201, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'sold'}, &121 {slot: B, request: POST /close/cancelled, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>409 Conflict</title>\n<h1>Conflict</h1>\n<p>A conflict happened while processing the request. The resource might have been modified while the request was being processed.</p>\n"}]
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798793722.604384, length: 0.6711399555206299}
-          changes: &83 [&125 {table: *74, row: [cancelled], count: 1}]
+          clock: {start: 1798831721.2920191, length: 0.2599172592163086}
+          changes: &90 [&131 {table: *81, row: [cancelled], count: 1}]
           calls: []
           violation: null
           keys: []
@@ -514,27 +613,27 @@ Checked:
           ports: *15
           delay_queues: []
           has_unread_keys: false
-      - plan: *75
+      - plan: *82
         fault: null
         steps:
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 6240dcace7ef4f64b6b\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6240dcace7ef4f64b6b13be46baf9b79", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - *76
-        - &116 {slot: B, statement: *77, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - *78
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 6240dcace7ef4f64b6b\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "6240dcace7ef4f64b6b13be46baf9b79"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 0fa6bbcb89ff4e06b90\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "0fa6bbcb89ff4e06b9050d424e8f772e", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - *79
-        - *80
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 0fa6bbcb89ff4e06b90\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "0fa6bbcb89ff4e06b9050d424e8f772e"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        events: *81
-        trace: *82
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item ece8fbce4fbb47c4b44\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ece8fbce4fbb47c4b44ee9ab09e4124b', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - *83
+        - &122 {slot: B, statement: *84, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *85
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item ece8fbce4fbb47c4b44\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'ece8fbce4fbb47c4b44ee9ab09e4124b'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item c23b2758157a43bfbf7\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c23b2758157a43bfbf7d2918eebbebb9', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - *86
+        - *87
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c23b2758157a43bfbf7\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c23b2758157a43bfbf7d2918eebbebb9'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        events: *88
+        trace: *89
         reached: 0
-        exchanges: [&98 {slot: B, request: POST /close/cancelled, status: 201, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'sold'}, &97 {slot: A, request: POST /close/cancelled, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>409 Conflict</title>\n<h1>Conflict</h1>\n<p>A conflict happened while processing the request. The resource might have been modified while the request was being processed.</p>\n"}]
+        exchanges: [&104 {slot: B, request: POST /close/cancelled, status: 201, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'sold'}, &103 {slot: A, request: POST /close/cancelled, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "<!doctype html>\n<html lang=en>\n<title>409 Conflict</title>\n<h1>Conflict</h1>\n<p>A conflict happened while processing the request. The resource might have been modified while the request was being processed.</p>\n"}]
         endings: *45
         logs: {}
         state:
-          clock: {start: 1798793723.407718, length: 0.8618812561035156}
-          changes: *83
+          clock: {start: 1798831721.5959468, length: 0.301807165145874}
+          changes: *90
           calls: []
           violation: null
           keys: []
@@ -545,24 +644,24 @@ Checked:
       - plan: *16
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item e52cc3b28e054042a4f\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'e52cc3b28e054042a4f91ff19ad9d5fb', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item e18834f6ac014a1d8b9\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'e18834f6ac014a1d8b9ec24d1efea4f0', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *17
-        - *84
+        - *91
         - *19
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item e52cc3b28e054042a4f\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'e52cc3b28e054042a4f91ff19ad9d5fb'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item c4d12a7b76b443a2bd0\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c4d12a7b76b443a2bd050025c12fe872', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item e18834f6ac014a1d8b9\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'e18834f6ac014a1d8b9ec24d1efea4f0'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 293a719b0f3d430cbaa\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "293a719b0f3d430cbaa519393048ebe1", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *20
         - *21
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c4d12a7b76b443a2bd0\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c4d12a7b76b443a2bd050025c12fe872'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 293a719b0f3d430cbaa\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "293a719b0f3d430cbaa519393048ebe1"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: *22
         trace: *23
         reached: 0
-        exchanges: *85
+        exchanges: *92
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798793717.8540065, length: 0.6686105728149414}
-          changes: *83
+          clock: {start: 1798831717.1902795, length: 0.0687551498413086}
+          changes: *90
           calls: []
           violation: null
           keys: []
@@ -574,24 +673,24 @@ Checked:
       entries:
       - Schedule:
           run:
-            plan: *54
+            plan: *56
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 3ce5ca897614434e9dc\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "3ce5ca897614434e9dcef96506f09c89", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item c8c2917df6cd44478cc\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c8c2917df6cd44478ccb96f60fefd0e8', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *17
-            - *84
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 2e771ea40e224c66886\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "2e771ea40e224c66886848811ddeb201", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+            - *91
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 4bdeaf31d08449819d7\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "4bdeaf31d08449819d748fad45e104b9", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
             - *19
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 3ce5ca897614434e9dc\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "3ce5ca897614434e9dcef96506f09c89"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            events: *86
-            trace: *87
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c8c2917df6cd44478cc\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c8c2917df6cd44478ccb96f60fefd0e8'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            events: *73
+            trace: *74
             reached: 1
-            exchanges: *85
+            exchanges: *92
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798793724.4156702, length: 0.4141392707824707}
-              changes: *83
+              clock: {start: 1798831721.9333415, length: 0.1888751983642578}
+              changes: *90
               calls: []
               violation: null
               keys: []
@@ -608,7 +707,7 @@ Checked:
     locks:
     - operations: [[cancel, cancel], false]
       baseline:
-        serial: *88
+        serial: *93
         order_varies: false
         entries: []
       evidence:
@@ -617,30 +716,30 @@ Checked:
           keys: [[0, !bytes 'shop:item']]
           are_known: false
           runs:
-          - trial: *89
+          - trial: *94
             run:
               Ok:
                 plan: *16
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 614f97ff87674baca4a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "614f97ff87674baca4aa601846a6e818", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item bb9aedcbc83246ec816\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'bb9aedcbc83246ec8161a20061b28b0c', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *17
-                - *84
+                - *91
                 - *19
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 614f97ff87674baca4a\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "614f97ff87674baca4aa601846a6e818"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 1b727e0a2d1c4a5db84\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1b727e0a2d1c4a5db8415f6a309c3042", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item bb9aedcbc83246ec816\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'bb9aedcbc83246ec8161a20061b28b0c'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 6666b36a74114be5b68\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6666b36a74114be5b687cc2eb33a6193", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *20
                 - *21
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 1b727e0a2d1c4a5db84\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "1b727e0a2d1c4a5db8415f6a309c3042"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 6666b36a74114be5b68\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "6666b36a74114be5b687cc2eb33a6193"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: *22
                 trace: *23
                 reached: 0
-                exchanges: *85
+                exchanges: *92
                 endings: *25
                 logs: {}
                 state:
-                  clock: {start: 1798793738.8068519, length: 0.7398369312286377}
-                  changes: *83
+                  clock: {start: 1798831728.164726, length: 0.466533899307251}
+                  changes: *90
                   calls: []
                   violation: null
                   keys: []
@@ -650,29 +749,29 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *31
-                  states: [[[Absent], [{Expiring: 2979}]], [[{Expiring: 9916}], [{Expiring: 9902}]], [[{Expiring: 9892}], [{Expiring: 9880}]], [[{Expiring: 9863}], [{Expiring: 9848}]], [[{Expiring: 9831}], [Absent]], [[Absent], [{Expiring: 2973}]], [[{Expiring: 9868}], [{Expiring: 9829}]], [[{Expiring: 9803}], [{Expiring: 9787}]], [[{Expiring: 9763}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2995}]], [[{Expiring: 9828}], [{Expiring: 9826}]], [[{Expiring: 9818}], [{Expiring: 9802}]], *95, [[{Expiring: 9751}], [Absent]], [[Absent], [{Expiring: 2994}]], [[{Expiring: 9914}], [{Expiring: 9909}]], [[{Expiring: 9891}], [{Expiring: 9882}]], [[{Expiring: 9872}], [Absent]]]
             has_references: false
-          - trial: *90
+          - trial: *96
             run:
               Ok:
                 plan: *32
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 6b2c153ba1434446bc7\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6b2c153ba1434446bc756001e610fea2", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 7c19b18e5e9146e1a3a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "7c19b18e5e9146e1a3a590353a21f0ed", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *17
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item f64430d17db44a60805\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'f64430d17db44a60805f6ccb0553c119', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - *84
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 1d91fe61b8a94d79a5a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "1d91fe61b8a94d79a5a81e313603d2f4", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *91
                 - *19
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 6b2c153ba1434446bc7\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "6b2c153ba1434446bc756001e610fea2"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: *91
-                trace: *92
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 7c19b18e5e9146e1a3a\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "7c19b18e5e9146e1a3a590353a21f0ed"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *97
+                trace: *98
                 reached: 1
-                exchanges: *85
+                exchanges: *92
                 endings: *25
                 logs: {}
                 state:
-                  clock: {start: 1798793739.6726906, length: 0.5600712299346924}
-                  changes: *83
+                  clock: {start: 1798831728.6735663, length: 0.32585620880126953}
+                  changes: *90
                   calls: []
                   violation: null
                   keys: []
@@ -682,32 +781,32 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *31
-                  states: [[[Absent], [{Expiring: 2961}]], [[{Expiring: 9850}], [{Expiring: 9836}]], [[{Expiring: 9776}], [{Expiring: 9765}]], [[{Expiring: 9720}], [{Expiring: 9697}]], [[{Expiring: 9668}], [{Expiring: 9656}]], [[{Expiring: 9619}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2994}]], [[{Expiring: 9860}], [{Expiring: 9859}]], [[{Expiring: 9836}], [{Expiring: 9828}]], [[{Expiring: 9818}], [{Expiring: 9811}]], [[{Expiring: 9796}], [{Expiring: 9780}]], [[{Expiring: 9757}], [Absent]]]
             has_references: false
-          - trial: *93
+          - trial: *99
             run:
               Ok:
                 plan: *32
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 02bed6a3f15848e881d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "02bed6a3f15848e881d931f44bf45f89", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *94
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item ca4dc8b0f652477a9f4\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ca4dc8b0f652477a9f43d89e49c29eba', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *48
-                - &103 {slot: B, statement: *77, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *4, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - *57
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item ca4dc8b0f652477a9f4\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'ca4dc8b0f652477a9f43d89e49c29eba'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *58
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 02bed6a3f15848e881d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "02bed6a3f15848e881d931f44bf45f89"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                events: *95
-                trace: *96
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 2768e443ec974074bde\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "2768e443ec974074bde72999656288d1", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *100
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 79344618b2b44265b59\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "79344618b2b44265b59dc5d3ce173ebf", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *52
+                - &113 {slot: B, statement: *84, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *4, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - *59
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 79344618b2b44265b59\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "79344618b2b44265b59dc5d3ce173ebf"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *60
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 2768e443ec974074bde\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "2768e443ec974074bde72999656288d1"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                events: *101
+                trace: *102
                 reached: 1
-                exchanges: &106 [*97, *98]
+                exchanges: &116 [*103, *104]
                 endings: *45
                 logs: {}
                 state:
-                  clock: {start: 1798793740.3244302, length: 0.6944947242736816}
-                  changes: *83
+                  clock: {start: 1798831729.054496, length: 0.5047099590301514}
+                  changes: *90
                   calls: []
                   violation: null
                   keys: []
@@ -717,33 +816,32 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *46
-                  states: [[[Absent], [{Expiring: 2999}]], [[Absent], [{Expiring: 2993}]], [[{Expiring: 9922}], [{Expiring: 9907}]], [[{Expiring: 9879}], [{Expiring: 9867}]], [[{Expiring: 9842}], [{Expiring: 9828}]], [[{Expiring: 9779}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2997}]], [[Absent], [{Expiring: 2977}]], [[{Expiring: 9937}], [{Expiring: 9928}]], [[{Expiring: 9913}], [{Expiring: 9900}]], *105, [[{Expiring: 9875}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
-          - trial: *99
+          - trial: *106
             run:
               Ok:
                 plan: *47
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item ac1da5645ebb4331adf\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ac1da5645ebb4331adf00e59e34f1f2b', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 97d561babcd64050907\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "97d561babcd640509079159d9e1df73f", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *17
-                - *84
+                - *91
                 - *19
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item d2de550072254765964\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'd2de550072254765964bb6a685ac0868', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *48
-                - &108 {slot: B, statement: *77, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *55, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item ac1da5645ebb4331adf\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'ac1da5645ebb4331adf00e59e34f1f2b'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 97d561babcd64050907\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "97d561babcd640509079159d9e1df73f"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item a7a8593f37b440cbb21\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a7a8593f37b440cbb21338a5a7cd0d68', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *20
                 - *21
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item d2de550072254765964\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'd2de550072254765964bb6a685ac0868'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: *100
-                trace: *101
-                reached: 1
-                exchanges: *85
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item a7a8593f37b440cbb21\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'a7a8593f37b440cbb21338a5a7cd0d68'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *107
+                trace: *108
+                reached: 2
+                exchanges: *92
                 endings: *25
                 logs: {}
                 state:
-                  clock: {start: 1798793741.082037, length: 0.8304986953735352}
-                  changes: *83
+                  clock: {start: 1798831729.6518254, length: 0.6064262390136719}
+                  changes: *90
                   calls: []
                   violation: null
                   keys: []
@@ -753,33 +851,69 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *46
-                  states: [[[Absent], [{Expiring: 2995}]], [[{Expiring: 9890}], [{Expiring: 9866}]], [[{Expiring: 9849}], [{Expiring: 9839}]], [[Absent], [{Expiring: 2995}]], [[{Expiring: 9918}], [{Expiring: 9886}]], [[{Expiring: 9874}], [{Expiring: 9845}]], [[{Expiring: 9785}], [{Expiring: 9768}]], [[{Expiring: 9729}], [{Expiring: 9659}]], [[{Expiring: 9614}], [{Expiring: 9600}]], [[{Expiring: 9571}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2975}]], [[{Expiring: 9876}], [{Expiring: 9865}]], [[{Expiring: 9860}], [{Expiring: 9814}]], [[{Expiring: 9799}], [{Expiring: 9777}]], [[Absent], [{Expiring: 2983}]], [[{Expiring: 9871}], [{Expiring: 9862}]], [[{Expiring: 9838}], [{Expiring: 9829}]], [[{Expiring: 9817}], [{Expiring: 9801}]], [[{Expiring: 9777}], [Absent]]]
             has_references: false
-          - trial: *102
+          - trial: *109
             run:
               Ok:
-                plan: *54
+                plan: *51
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item b85292e60e2e45f3bd2\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'b85292e60e2e45f3bd25b6d7070006f2', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item bdf18ed320ec4bc5872\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'bdf18ed320ec4bc58726d521f6e31a18', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *17
-                - {slot: A, statement: *77, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *55, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 7f8f2d09a1ff4b3a8a8\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "7f8f2d09a1ff4b3a8a826823135c75e5", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *48
-                - *103
-                - *57
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 7f8f2d09a1ff4b3a8a8\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "7f8f2d09a1ff4b3a8a826823135c75e5"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *58
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item b85292e60e2e45f3bd2\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'b85292e60e2e45f3bd25b6d7070006f2'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                events: *104
-                trace: *105
+                - *91
+                - *19
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 4c1415dc18af457bb53\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "4c1415dc18af457bb53e9ebc201301b6", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *52
+                - &118 {slot: B, statement: *84, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *57, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item bdf18ed320ec4bc5872\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'bdf18ed320ec4bc58726d521f6e31a18'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - *21
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 4c1415dc18af457bb53\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "4c1415dc18af457bb53e9ebc201301b6"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *110
+                trace: *111
                 reached: 1
-                exchanges: *106
+                exchanges: *92
+                endings: *25
+                logs: {}
+                state:
+                  clock: {start: 1798831732.0628073, length: 0.4982924461364746}
+                  changes: *90
+                  calls: []
+                  violation: null
+                  keys: []
+                  expired_keys: []
+                  ports: *15
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *46
+                  states: [[[Absent], [{Expiring: 2984}]], [[{Expiring: 9883}], [{Expiring: 9882}]], [[{Expiring: 9881}], [{Expiring: 9867}]], [[Absent], [{Expiring: 2997}]], [[{Expiring: 9887}], [{Expiring: 9868}]], [[{Expiring: 9864}], [{Expiring: 9854}]], [[{Expiring: 9831}], [{Expiring: 9821}]], [[{Expiring: 9810}], [{Expiring: 9787}]], [[{Expiring: 9763}], [{Expiring: 9754}]], [[{Expiring: 9751}], [Absent]]]
+            has_references: false
+          - trial: *112
+            run:
+              Ok:
+                plan: *56
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 6873fdce82224096a16\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6873fdce82224096a164ac618042354b", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *17
+                - {slot: A, statement: *84, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *57, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item fe5fefccdd3740729a0\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'fe5fefccdd3740729a02ca674cedc848', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *52
+                - *113
+                - *59
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item fe5fefccdd3740729a0\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'fe5fefccdd3740729a02ca674cedc848'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *60
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 6873fdce82224096a16\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "6873fdce82224096a164ac618042354b"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                events: *114
+                trace: *115
+                reached: 1
+                exchanges: *116
                 endings: *45
                 logs: {}
                 state:
-                  clock: {start: 1798793742.0072534, length: 0.4532597064971924}
-                  changes: *83
+                  clock: {start: 1798831732.6232443, length: 0.4858689308166504}
+                  changes: *90
                   calls: []
                   violation: null
                   keys: []
@@ -789,33 +923,33 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *46
-                  states: [[[Absent], [{Expiring: 2990}]], [[{Expiring: 9925}], [{Expiring: 9922}]], [[Absent], [{Expiring: 2997}]], [[{Expiring: 9946}], [{Expiring: 9942}]], [[{Expiring: 9932}], [{Expiring: 9917}]], [[{Expiring: 9897}], [{Expiring: 9889}]], [[{Expiring: 9864}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 3000}]], [[{Expiring: 9916}], [{Expiring: 9901}]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9889}], [{Expiring: 9877}]], [[{Expiring: 9874}], [{Expiring: 9866}]], [[{Expiring: 9848}], [{Expiring: 9841}]], [[{Expiring: 9831}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
-          - trial: *107
+          - trial: *117
             run:
               Ok:
-                plan: *65
+                plan: *67
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 6e61e34433034ee495e\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6e61e34433034ee495e6c0721ef6591c", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 785796ffe21641a2a72\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "785796ffe21641a2a72b768ec2407afd", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *17
-                - *84
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 046bb80c36c24f40ac0\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "046bb80c36c24f40ac0dad61267eaf27", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *48
-                - *108
+                - *91
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 856eb410c20d44cabbd\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "856eb410c20d44cabbdc7e1e8b12e10a", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *52
+                - *118
                 - *19
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 6e61e34433034ee495e\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "6e61e34433034ee495e6c0721ef6591c"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 785796ffe21641a2a72\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "785796ffe21641a2a72b768ec2407afd"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *21
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 046bb80c36c24f40ac0\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "046bb80c36c24f40ac0dad61267eaf27"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: *109
-                trace: *110
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 856eb410c20d44cabbd\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "856eb410c20d44cabbdc7e1e8b12e10a"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *119
+                trace: *120
                 reached: 2
-                exchanges: *85
+                exchanges: *92
                 endings: *25
                 logs: {}
                 state:
-                  clock: {start: 1798793742.536879, length: 0.6159913539886475}
-                  changes: *83
+                  clock: {start: 1798831733.1701956, length: 0.4711616039276123}
+                  changes: *90
                   calls: []
                   violation: null
                   keys: []
@@ -825,42 +959,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *46
-                  states: [[[Absent], [{Expiring: 2997}]], [[{Expiring: 9896}], [{Expiring: 9889}]], [[Absent], [{Expiring: 2960}]], [[{Expiring: 9876}], [{Expiring: 9848}]], [[{Expiring: 9840}], [{Expiring: 9825}]], [[{Expiring: 9803}], [{Expiring: 9797}]], [[{Expiring: 9785}], [{Expiring: 9776}]], [[{Expiring: 9735}], [{Expiring: 9726}]], [[{Expiring: 9708}], [{Expiring: 9698}]], [[{Expiring: 9683}], [Absent]]]
-            has_references: false
-          - trial: *111
-            run:
-              Ok:
-                plan: *68
-                fault: null
-                steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 8bc882c1b17645d5ad5\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "8bc882c1b17645d5ad51d4ba864f5882", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *17
-                - *84
-                - *19
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 8bc882c1b17645d5ad5\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "8bc882c1b17645d5ad51d4ba864f5882"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 6265278b172341e5987\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6265278b172341e598788e5e9ca0790e", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *20
-                - *21
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 6265278b172341e5987\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "6265278b172341e598788e5e9ca0790e"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: *112
-                trace: *113
-                reached: 2
-                exchanges: *85
-                endings: *25
-                logs: {}
-                state:
-                  clock: {start: 1798793743.3053832, length: 0.6960723400115967}
-                  changes: *83
-                  calls: []
-                  violation: null
-                  keys: []
-                  expired_keys: []
-                  ports: *15
-                  delay_queues: []
-                  has_unread_keys: false
-                lock_watch:
-                  conditions: *46
-                  states: [[[Absent], [{Expiring: 2992}]], [[{Expiring: 9868}], [{Expiring: 9860}]], [[{Expiring: 9846}], [{Expiring: 9827}]], [[{Expiring: 9799}], [{Expiring: 9788}]], [[Absent], [{Expiring: 2983}]], [[{Expiring: 9905}], [{Expiring: 9883}]], [[{Expiring: 9846}], [{Expiring: 9835}]], [[{Expiring: 9816}], [{Expiring: 9812}]], [[{Expiring: 9774}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2995}]], [[{Expiring: 9916}], [{Expiring: 9904}]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9899}], [{Expiring: 9887}]], [[{Expiring: 9869}], [{Expiring: 9863}]], [[{Expiring: 9840}], [{Expiring: 9830}]], [[{Expiring: 9820}], [{Expiring: 9817}]], [[{Expiring: 9786}], [{Expiring: 9783}]], [[{Expiring: 9759}], [{Expiring: 9735}]], [[{Expiring: 9725}], [Absent]]]
             has_references: false
         sources: {}
         failure: null
@@ -868,27 +967,27 @@ Checked:
     progress: {coverage: {run: [4, 0], missed: [0, 0], pending: [4, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
     evidence:
-      serial: &118
+      serial: &124
       - plan: *16
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item b9fe1679252d49f6bef\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'b9fe1679252d49f6bef7f8c0d8ebc446', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 6aff8c46219643f7904\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6aff8c46219643f79047ff74244b721e", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *17
         - *18
         - *19
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item b9fe1679252d49f6bef\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'b9fe1679252d49f6bef7f8c0d8ebc446'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 6ff71f4065e24f4bb6a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6ff71f4065e24f4bb6a9527982c8bc9b", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 6aff8c46219643f7904\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "6aff8c46219643f79047ff74244b721e"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item a98e4ee8142d4c5cb32\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a98e4ee8142d4c5cb32e6d8e566fc313', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *20
         - *21
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 6ff71f4065e24f4bb6a\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "6ff71f4065e24f4bb6a9527982c8bc9b"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item a98e4ee8142d4c5cb32\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'a98e4ee8142d4c5cb32e6d8e566fc313'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: *22
         trace: *23
         reached: 0
-        exchanges: &117 [*114, *115]
+        exchanges: &123 [*76, *121]
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798793725.466156, length: 0.4880564212799072}
+          clock: {start: 1798831722.3172255, length: 0.21758174896240234}
           changes: *14
           calls: []
           violation: null
@@ -897,27 +996,27 @@ Checked:
           ports: *15
           delay_queues: []
           has_unread_keys: false
-      - plan: *75
+      - plan: *82
         fault: null
         steps:
-        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item ae17419b4a5940168f3\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ae17419b4a5940168f3277936e5b9590', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - *76
-        - *116
-        - *78
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item ae17419b4a5940168f3\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'ae17419b4a5940168f3277936e5b9590'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 9b43b844984941a49bb\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "9b43b844984941a49bb457f54212c5e7", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - *79
-        - *80
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 9b43b844984941a49bb\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "9b43b844984941a49bb457f54212c5e7"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        events: *81
-        trace: *82
+        - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item b84c6c4ac9da437fae2\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'b84c6c4ac9da437fae23c54d35082ced', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - *83
+        - *122
+        - *85
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item b84c6c4ac9da437fae2\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'b84c6c4ac9da437fae23c54d35082ced'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item e6460661e8a84e54940\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'e6460661e8a84e54940d70a106d55bc2', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - *86
+        - *87
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item e6460661e8a84e54940\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'e6460661e8a84e54940d70a106d55bc2'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        events: *88
+        trace: *89
         reached: 0
-        exchanges: [*98, *43]
+        exchanges: [*104, *43]
         endings: *45
         logs: {}
         state:
-          clock: {start: 1798793726.1194243, length: 0.4010941982269287}
-          changes: *83
+          clock: {start: 1798831722.6060283, length: 0.32711195945739746}
+          changes: *90
           calls: []
           violation: null
           keys: []
@@ -927,28 +1026,28 @@ Checked:
           has_unread_keys: false
       order_varies: false
       entries:
-      - &119
+      - &125
         Reference:
           plan: *16
           fault: null
           steps:
-          - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 889426071f0441aab58\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "889426071f0441aab58449aee686c049", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item cd7c86c35ad74af9b9d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'cd7c86c35ad74af9b9d8312e14eebff1', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
           - *17
           - *18
           - *19
-          - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 889426071f0441aab58\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "889426071f0441aab58449aee686c049"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item a0f19af42294401b9cb\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a0f19af42294401b9cb86288916ded0f', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item cd7c86c35ad74af9b9d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'cd7c86c35ad74af9b9d8312e14eebff1'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 06b26dcf9281417d993\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "06b26dcf9281417d993ed4205de29d50", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
           - *20
           - *21
-          - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item a0f19af42294401b9cb\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'a0f19af42294401b9cb86288916ded0f'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 06b26dcf9281417d993\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "06b26dcf9281417d993ed4205de29d50"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
           events: *22
           trace: *23
           reached: 0
-          exchanges: *117
+          exchanges: *123
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798793727.002641, length: 0.468414306640625}
+            clock: {start: 1798831723.3186877, length: 0.23676729202270508}
             changes: *14
             calls: []
             violation: null
@@ -959,23 +1058,23 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: *54
+            plan: *56
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item ce179c649d1b4267a75\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ce179c649d1b4267a75c08a2467585ba', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item a450e6370f0e4e08924\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a450e6370f0e4e08924765f0d4a8f088', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *17
             - *18
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 18ac1e3375da4bea918\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "18ac1e3375da4bea918984991bafff49", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 5ab05061e09b4ca9940\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "5ab05061e09b4ca99406e53e72d38c10", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
             - *19
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item ce179c649d1b4267a75\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'ce179c649d1b4267a75c08a2467585ba'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            events: *86
-            trace: *87
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item a450e6370f0e4e08924\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'a450e6370f0e4e08924765f0d4a8f088'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            events: *73
+            trace: *74
             reached: 1
-            exchanges: *117
+            exchanges: *123
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798793726.6442957, length: 0.2786695957183838}
+              clock: {start: 1798831723.034135, length: 0.2358109951019287}
               changes: *14
               calls: []
               violation: null
@@ -993,31 +1092,31 @@ Checked:
     locks:
     - operations: [[ship, cancel], false]
       baseline:
-        serial: *118
+        serial: *124
         order_varies: false
         entries:
-        - *119
+        - *125
         - Reference:
             plan: *16
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item a9e219d2ca9f40df859\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a9e219d2ca9f40df859873f666c4a2f7', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item e934f431e34a49dd864\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'e934f431e34a49dd864e1326f3b4c102', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *17
             - *18
             - *19
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item a9e219d2ca9f40df859\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'a9e219d2ca9f40df859873f666c4a2f7'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item a5900ee578a7425f839\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'a5900ee578a7425f839a975db7b4c340', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item e934f431e34a49dd864\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'e934f431e34a49dd864e1326f3b4c102'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 710690b5611f42a6b86\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "710690b5611f42a6b861ff6460479f4f", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *20
             - *21
-            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item a5900ee578a7425f839\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'a5900ee578a7425f839a975db7b4c340'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 710690b5611f42a6b86\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "710690b5611f42a6b861ff6460479f4f"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             events: *22
             trace: *23
             reached: 0
-            exchanges: *117
+            exchanges: *123
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798793746.2312996, length: 0.32549285888671875}
+              clock: {start: 1798831734.7440288, length: 0.2886619567871094}
               changes: *14
               calls: []
               violation: null
@@ -1032,29 +1131,29 @@ Checked:
           keys: [[0, !bytes 'shop:item']]
           are_known: true
           runs:
-          - trial: *89
+          - trial: *94
             run:
               Ok:
                 plan: *16
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 9df5a7584c1644cc917\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "9df5a7584c1644cc917751084408a095", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 3072b8918dac4923860\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "3072b8918dac4923860d0f84fb05b090", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *17
                 - *18
                 - *19
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 9df5a7584c1644cc917\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "9df5a7584c1644cc917751084408a095"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 2ccd21e97b7b41de976\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "2ccd21e97b7b41de976e5f23589a6474", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 3072b8918dac4923860\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "3072b8918dac4923860d0f84fb05b090"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 9d1c0f4913474d81858\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "9d1c0f4913474d81858fc6c8703444ce", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *20
                 - *21
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 2ccd21e97b7b41de976\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "2ccd21e97b7b41de976e5f23589a6474"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 9d1c0f4913474d81858\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "9d1c0f4913474d81858fc6c8703444ce"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: *22
                 trace: *23
                 reached: 0
-                exchanges: *117
+                exchanges: *123
                 endings: *25
                 logs: {}
                 state:
-                  clock: {start: 1798793744.2425525, length: 0.9221606254577637}
+                  clock: {start: 1798831733.7648773, length: 0.46872735023498535}
                   changes: *14
                   calls: []
                   violation: null
@@ -1065,43 +1164,43 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *31
-                  states: [[[Absent], [{Expiring: 2998}]], [[{Expiring: 9857}], [{Expiring: 9825}]], [[{Expiring: 9778}], [{Expiring: 9751}]], [[{Expiring: 9741}], [{Expiring: 9719}]], [[{Expiring: 9689}], [Absent]], [[Absent], [{Expiring: 2978}]], [[{Expiring: 9836}], [{Expiring: 9821}]], [[{Expiring: 9805}], [{Expiring: 9794}]], [[{Expiring: 9774}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2999}]], [[{Expiring: 9892}], [{Expiring: 9876}]], [[{Expiring: 9860}], [{Expiring: 9836}]], [[{Expiring: 9824}], [{Expiring: 9800}]], [[{Expiring: 9795}], [Absent]], [[Absent], [{Expiring: 2998}]], [[{Expiring: 9915}], [{Expiring: 9909}]], [[{Expiring: 9903}], [{Expiring: 9868}]], [[{Expiring: 9839}], [Absent]]]
             has_references: false
-          - trial: *99
+          - trial: *109
             run:
               Ok:
-                plan: *47
+                plan: *51
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 359230c8f46d432dac1\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "359230c8f46d432dac149991949ecc1b", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item c08517f5024441558c3\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'c08517f5024441558c36688f4bb09a8a', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *17
                 - *18
                 - *19
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item ab14198604644917b89\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ab14198604644917b89b59c9c7f3251d', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *48
-                - *103
-                - *57
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item ab14198604644917b89\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'ab14198604644917b89b59c9c7f3251d'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 359230c8f46d432dac1\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "359230c8f46d432dac149991949ecc1b"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                events: &127 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Ended: B}, {Answered: 3}, {Answered: 9}, {Ended: A}]
-                trace: &128
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 580356e70649481ba48\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "580356e70649481ba485894aaa34086a", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *52
+                - *113
+                - *59
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 580356e70649481ba48\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "580356e70649481ba485894aaa34086a"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item c08517f5024441558c3\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'c08517f5024441558c36688f4bb09a8a'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                events: &133 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Ended: B}, {Answered: 3}, {Answered: 9}, {Ended: A}]
+                trace: &134
                 - *27
                 - *28
-                - *49
-                - *120
-                - *121
-                - *122
-                - [*60, 7]
-                - [*61, 8]
-                - *123
-                - *124
+                - *48
+                - *126
+                - *127
+                - *128
+                - [*62, 7]
+                - [*63, 8]
+                - *129
+                - *130
                 reached: 1
-                exchanges: &129 [*114, *98]
-                endings: &130 {A: *13, B: *13}
+                exchanges: &135 [*76, *104]
+                endings: &136 {A: *13, B: *13}
                 logs: {}
                 state:
-                  clock: {start: 1798793745.2741373, length: 0.8770761489868164}
-                  changes: &131 [*125, *126]
+                  clock: {start: 1798831734.287574, length: 0.4189488887786865}
+                  changes: &137 [*131, *132]
                   calls: []
                   violation: null
                   keys: []
@@ -1111,34 +1210,34 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *46
-                  states: [[[Absent], [{Expiring: 2998}]], [[{Expiring: 9859}], [{Expiring: 9831}]], [[{Expiring: 9806}], [{Expiring: 9783}]], [[Absent], [{Expiring: 2972}]], [[{Expiring: 9911}], [{Expiring: 9866}]], [[{Expiring: 9855}], [{Expiring: 9815}]], [[{Expiring: 9803}], [{Expiring: 9748}]], [[{Expiring: 9709}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2998}]], [[{Expiring: 9864}], [{Expiring: 9848}]], [[{Expiring: 9839}], [{Expiring: 9828}]], [[Absent], [{Expiring: 3000}]], [[{Expiring: 9914}], [{Expiring: 9912}]], [[{Expiring: 9911}], [{Expiring: 9904}]], [[{Expiring: 9898}], [{Expiring: 9887}]], [[{Expiring: 9874}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: true
-          - trial: {plan: *47, conditions: *31, is_replay: false}
+          - trial: {plan: *51, conditions: *31, is_replay: false}
             run:
               Ok:
-                plan: *47
+                plan: *51
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item ec3727b116954c48aa9\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'ec3727b116954c48aa95667fa437aceb', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 20fbb93d8ffe42e486d\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "20fbb93d8ffe42e486d4c340349888a3", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *17
                 - *18
                 - *19
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item e313a4f4f80540a3931\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'e313a4f4f80540a39315f228210ee4b5', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item ec3727b116954c48aa9\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'ec3727b116954c48aa95667fa437aceb'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 6b0feb447faf4c2d999\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6b0feb447faf4c2d9991180eceef02df", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 20fbb93d8ffe42e486d\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "20fbb93d8ffe42e486d4c340349888a3"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Ended: B}, {Answered: 3}, {Answered: 5}, {Ended: A}]
                 trace:
                 - *27
                 - *28
-                - *49
-                - *120
-                - *123
+                - *48
+                - *126
+                - *129
                 - *36
                 reached: 1
-                exchanges: *117
+                exchanges: *123
                 endings: *25
                 logs: {}
                 state:
-                  clock: {start: 1798793746.687719, length: 0.38907313346862793}
+                  clock: {start: 1798831735.0918794, length: 0.25173258781433105}
                   changes: *14
                   calls: []
                   violation: null
@@ -1149,33 +1248,33 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *31
-                  states: [[[Absent], [{Expiring: 2985}]], [[{Expiring: 9929}], [{Expiring: 9921}]], [[{Expiring: 9912}], [{Expiring: 9897}]], [[{Expiring: 9863}], [{Expiring: 9831}]], [[{Expiring: 9796}], [{Expiring: 9779}]], [[{Expiring: 9748}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2998}]], [[{Expiring: 9915}], [{Expiring: 9910}]], [[{Expiring: 9896}], [{Expiring: 9887}]], [[{Expiring: 9870}], [{Expiring: 9861}]], [[{Expiring: 9835}], [{Expiring: 9828}]], [[{Expiring: 9815}], [Absent]]]
             has_references: false
-          - trial: {plan: *47, conditions: *46, is_replay: true}
+          - trial: {plan: *51, conditions: *46, is_replay: true}
             run:
               Ok:
-                plan: *47
+                plan: *51
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item 43ca1356fd474062929\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "43ca1356fd4740629299b3afca1adeca", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET shop:item f8130ffc9dd5403a83a\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes 'f8130ffc9dd5403a83a7fd8d955c2f61', [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *17
                 - *18
                 - *19
-                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 9838ec8d5c1e4b0e8a3\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "9838ec8d5c1e4b0e8a3d1ea74cb44a78", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *48
-                - *103
-                - *57
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 9838ec8d5c1e4b0e8a3\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "9838ec8d5c1e4b0e8a3d1ea74cb44a78"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 43ca1356fd474062929\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "43ca1356fd4740629299b3afca1adeca"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                events: *127
-                trace: *128
+                - {slot: B, statement: {Redis: {name: SET, text: "SET shop:item 6917a77aa54f4339bee\u2026 NX EX 3", arguments: [!bytes 'shop:item', !bytes "6917a77aa54f4339bee8a4f553ad8163", [78, 88], [69, 88], [51]], keys: [[SET, !bytes 'shop:item']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *52
+                - *113
+                - *59
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item 6917a77aa54f4339bee\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes "6917a77aa54f4339bee8a4f553ad8163"], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL if redis.call('get'\u2026 1 shop:item f8130ffc9dd5403a83a\u2026", arguments: [!bytes 'if redis.call(''get'', KEYS[1]) == ARGV[1] then return redis.call(''del'', KEYS[1]) end return 0', [49], !bytes 'shop:item', !bytes 'f8130ffc9dd5403a83a7fd8d955c2f61'], keys: [[EVAL, !bytes 'shop:item']], script_hash: "2e47b373b4dbd63ee966d2eb9fe24ed6a138ad4e", parts: ["8016a5a90dc7f897"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                events: *133
+                trace: *134
                 reached: 1
-                exchanges: *129
-                endings: *130
+                exchanges: *135
+                endings: *136
                 logs: {}
                 state:
-                  clock: {start: 1798793747.1352048, length: 0.6258983612060547}
-                  changes: *131
+                  clock: {start: 1798831735.409494, length: 0.41962623596191406}
+                  changes: *137
                   calls: []
                   violation: null
                   keys: []
@@ -1185,9 +1284,13 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *46
-                  states: [[[Absent], [{Expiring: 2986}]], [[{Expiring: 9865}], [{Expiring: 9859}]], [[{Expiring: 9845}], [{Expiring: 9830}]], [[Absent], [{Expiring: 2996}]], [[{Expiring: 9910}], [{Expiring: 9906}]], [[{Expiring: 9893}], [{Expiring: 9884}]], [[{Expiring: 9871}], [{Expiring: 9865}]], [[{Expiring: 9846}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 2993}]], [[{Expiring: 9864}], [{Expiring: 9857}]], [[{Expiring: 9848}], [{Expiring: 9843}]], [[Absent], [{Expiring: 2999}]], [[{Expiring: 9909}], [{Expiring: 9900}]], [[{Expiring: 9897}], [{Expiring: 9890}]], [[{Expiring: 9888}], [{Expiring: 9887}]], [[{Expiring: 9879}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: true
-        sources: {"1": {was_tried: true, traces: [[*26, [{file: "/locklab/tests/check-app/locks/shop.py", line: 391, function: close, is_package: true}]]], naming_table: []}}
+        sources:
+          "1":
+            was_tried: true
+            traces: [[*10, [{file: "/locklab/tests/fixtures/apps/locks/shop.py", line: 406, function: close, is_package: true}]], [*26, [{file: "/locklab/tests/fixtures/apps/locks/shop.py", line: 408, function: close, is_package: true}]]]
+            naming_table: []
         failure: null
   unchecked: []
   independent: []
