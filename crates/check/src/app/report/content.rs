@@ -287,7 +287,12 @@ pub(super) struct DependencyContent {
 impl FindingContent {
     /// What the cause rests on.
     pub(super) fn basis(&self) -> Option<&str> {
-        let blames_read = !self.dependencies.is_empty() && self.id != Verdict::LeaseExpired;
+        let blames_lock = matches!(
+            self.anomaly,
+            Some(Anomaly::FailOpen | Anomaly::GetThenSet | Anomaly::WrongKey)
+        );
+        let blames_read =
+            !self.dependencies.is_empty() && self.id != Verdict::LeaseExpired && !blames_lock;
         let inferred = blames_read.then_some("Not measured: another read may be the cause.");
         self.measurement
             .as_ref()

@@ -194,7 +194,7 @@ pub(super) fn inapplicable(lacking: Precondition) -> &'static str {
     match lacking {
         Precondition::Ttl => "The key has no TTL, so it cannot expire under its holder.",
         Precondition::ProtectedWrite => {
-            "No holder wrote any compared data, so there was nothing to test. Also check a request that writes under the lock."
+            "No client wrote any compared data while it held the lock. To test this, also record a request that does."
         }
         Precondition::Contention => "The second client stopped before it asked for this lock.",
         Precondition::Refusal => {
