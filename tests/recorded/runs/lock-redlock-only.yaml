@@ -24,16 +24,16 @@ Checked:
       - plan: &25 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 b2287be09f454a3fb0a\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes 'b2287be09f454a3fb0aa96f97e9c444b', !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 3643507ee63917e9074\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "3643507ee63917e907419aee2eeb2d75", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &26 {slot: A, statement: &2 {Sql: [[SELECT stock FROM products WHERE id = 1, []]]}, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &7 {Rows: {columns: [stock], first: ["1"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &27 {slot: A, statement: &8 {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["0"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &28 {slot: A, statement: &9 {Sql: [[INSERT INTO orders (product_id) VALUES (1), []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &29 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 b2287be09f454a3fb0a\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes 'b2287be09f454a3fb0aa96f97e9c444b'], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 e833f93efe345cbdb2e\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes 'e833f93efe345cbdb2ecd0b654e47522', !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 3643507ee63917e9074\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "3643507ee63917e907419aee2eeb2d75"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 25e03ba6feabb96d3c7\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "25e03ba6feabb96d3c7f83b61b734ce3", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &30 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: &10 {Rows: {columns: [stock], first: ["0"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &31 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 e833f93efe345cbdb2e\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes 'e833f93efe345cbdb2ecd0b654e47522'], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 25e03ba6feabb96d3c7\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "25e03ba6feabb96d3c7f83b61b734ce3"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: &32 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
         trace: &33
         - &37 [{id: &15 {actor: A, label: 1673404084, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
@@ -51,14 +51,14 @@ Checked:
         endings: &35 {A: &20 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: &19 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 410\n"}}
         logs: {}
         state:
-          clock: {start: 1798831830.203147, length: 0.29409170150756836}
+          clock: {start: 1798832906.3291626, length: 1.2705464363098145}
           changes:
           - table: &21
               name: orders
               columns: [&3 {name: id, is_key: true, data_type: "", is_generated: false}, {name: product_id, is_key: false, data_type: "", is_generated: false}, {name: buyer, is_key: false, data_type: "", is_generated: false}, &4 {name: created_at, is_key: false, data_type: "", is_generated: false}, &5 {name: updated_at, is_key: false, data_type: "", is_generated: false}]
               quoted: public.orders
               is_view: false
-            row: ["2", "1", null, "2027-01-01 19:30:30.276271", null]
+            row: ["2", "1", null, "2027-01-01 19:48:26.732415", null]
             count: 1
           - &22
             table: &6
@@ -76,22 +76,22 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &24 [14928, 17854, 27139, 28839, 33381, 33607, 34435, 37973, 38011, 38387, 39613, 39955, 39957, 41333, 41683, 41827, 42367, 44009, 44291, 45605, 45707, 46869]
+          ports: &24 [13956, 15228, 18578, 20632, 33747, 34167, 35435, 35449, 37585, 38047, 39235, 40695, 40953, 41583, 41893, 43155, 43671, 43689, 43969, 44391, 44553, 46741]
           delay_queues: []
           has_unread_keys: false
       - plan: {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 2cc6120083e3b3c8532\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "2cc6120083e3b3c8532272cc6e549d1a", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 6642514da8295fb707c\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "6642514da8295fb707c6389043178a67", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *7, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *8, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *9, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 2cc6120083e3b3c8532\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "2cc6120083e3b3c8532272cc6e549d1a"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 45ecb707ae1ecb053de\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "45ecb707ae1ecb053de095523f648355", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 6642514da8295fb707c\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "6642514da8295fb707c6389043178a67"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 18186c60c5d409be541\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "18186c60c5d409be541dd71d4c5dc8bf", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *2, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *10, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 45ecb707ae1ecb053de\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "45ecb707ae1ecb053de095523f648355"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 18186c60c5d409be541\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "18186c60c5d409be541dd71d4c5dc8bf"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: A}]
         trace:
         - [{id: *11, position: 0, pauses_before: 0, is_uncontended: false}, 0]
@@ -109,10 +109,10 @@ Checked:
         endings: {A: *19, B: *20}
         logs: {}
         state:
-          clock: {start: 1798831830.5566626, length: 0.36469507217407227}
+          clock: {start: 1798832907.75229, length: 1.1645920276641846}
           changes:
           - table: *21
-            row: ["3", "1", null, "2027-01-01 19:30:30.664401", null]
+            row: ["3", "1", null, "2027-01-01 19:48:28.032261", null]
             count: 1
           - *22
           - *23
@@ -126,16 +126,16 @@ Checked:
       - plan: *25
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 ca02bbc99e88dac6bde\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes 'ca02bbc99e88dac6bde32c38f878947c', !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 6dfa28f6720eb799ddf\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "6dfa28f6720eb799ddf337de9b47db51", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *26
         - *27
         - *28
         - *29
-        - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 ca02bbc99e88dac6bde\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes 'ca02bbc99e88dac6bde32c38f878947c'], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 79a8d2e51cf4bc7470d\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "79a8d2e51cf4bc7470dfd71af5877dfb", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 6dfa28f6720eb799ddf\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "6dfa28f6720eb799ddf337de9b47db51"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 3fc47c8bee5f026ac09\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "3fc47c8bee5f026ac0937e4465335166", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *30
         - *31
-        - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 79a8d2e51cf4bc7470d\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "79a8d2e51cf4bc7470dfd71af5877dfb"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 3fc47c8bee5f026ac09\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "3fc47c8bee5f026ac0937e4465335166"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: *32
         trace: *33
         reached: 0
@@ -143,10 +143,10 @@ Checked:
         endings: *35
         logs: {}
         state:
-          clock: {start: 1798831830.9497254, length: 0.2717432975769043}
+          clock: {start: 1798832909.0628552, length: 0.9263992309570312}
           changes:
           - table: *21
-            row: ["4", "1", null, "2027-01-01 19:30:31.059909", null]
+            row: ["4", "1", null, "2027-01-01 19:48:29.304448", null]
             count: 1
           - *22
           - *23
@@ -164,22 +164,22 @@ Checked:
             plan: &79 {order: [A, B], pauses: [*36], swaps_workers: false}
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 2facc8ebdc03b6d99e9\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "2facc8ebdc03b6d99e9ef024b1fba3d3", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 f74b62e627e7f4ccd42\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes 'f74b62e627e7f4ccd4255edd4ae61127', !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *26
             - *27
-            - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 e2bf30795d71dc14799\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes 'e2bf30795d71dc147996f9ecfab2d106', !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 e2bf30795d71dc14799\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes 'e2bf30795d71dc147996f9ecfab2d106'], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 771e8834692f16151fe\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "771e8834692f16151fe281d602e819e9", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 771e8834692f16151fe\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "771e8834692f16151fe281d602e819e9"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
             - *28
             - *29
-            - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 2facc8ebdc03b6d99e9\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "2facc8ebdc03b6d99e9ef024b1fba3d3"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 f74b62e627e7f4ccd42\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes 'f74b62e627e7f4ccd4255edd4ae61127'], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             events: &80 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 2}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}]
             trace: &81
             - *37
             - *38
             - &86 [&44 {id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 3]
             - [&45 {id: *14, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - [&46 {id: *36, position: 0, pauses_before: 1, is_uncontended: true}, 2]
-            - &47 [{id: *39, position: 0, pauses_before: 1, is_uncontended: true}, 5]
+            - &87 [&46 {id: *36, position: 0, pauses_before: 1, is_uncontended: true}, 2]
+            - &47 [&88 {id: *39, position: 0, pauses_before: 1, is_uncontended: true}, 5]
             - &48 [&56 {id: *17, position: 0, pauses_before: 1, is_uncontended: true}, 6]
             - &49 [&57 {id: *18, position: 0, pauses_before: 1, is_uncontended: true}, 7]
             reached: 1
@@ -187,10 +187,10 @@ Checked:
             endings: &51 {A: *20, B: &59 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
             logs: {}
             state:
-              clock: {start: 1798831831.2753575, length: 0.16763806343078613}
+              clock: {start: 1798832910.2296758, length: 1.1292457580566406}
               changes:
               - table: *21
-                row: ["5", "1", null, "2027-01-01 19:30:31.338462", null]
+                row: ["5", "1", null, "2027-01-01 19:48:30.560256", null]
                 count: 1
               - *22
               - *23
@@ -217,16 +217,16 @@ Checked:
             plan: *25
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 7344daba47f0f5ef60f\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "7344daba47f0f5ef60fcd79b71b3b695", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 db728adfc0a2ac0fd68\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes 'db728adfc0a2ac0fd686b8f9e5099b58', !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *26
             - *27
             - *28
             - *29
-            - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 7344daba47f0f5ef60f\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "7344daba47f0f5ef60fcd79b71b3b695"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 667536bc8f75571a5f6\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "667536bc8f75571a5f6cec58b572023f", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 db728adfc0a2ac0fd68\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes 'db728adfc0a2ac0fd686b8f9e5099b58'], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 3e11a725ee7e8692d19\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "3e11a725ee7e8692d19620621c4aaf2e", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *30
             - *31
-            - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 667536bc8f75571a5f6\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "667536bc8f75571a5f6cec58b572023f"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 3e11a725ee7e8692d19\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "3e11a725ee7e8692d19620621c4aaf2e"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             events: *32
             trace: *33
             reached: 0
@@ -234,10 +234,10 @@ Checked:
             endings: *35
             logs: {}
             state:
-              clock: {start: 1798831836.7259557, length: 0.3627510070800781}
+              clock: {start: 1798832920.6885242, length: 0.9152812957763672}
               changes:
               - table: *21
-                row: ["16", "1", null, "2027-01-01 19:30:36.80901", null]
+                row: ["16", "1", null, "2027-01-01 19:48:40.963369", null]
                 count: 1
               - *22
               - *23
@@ -261,16 +261,16 @@ Checked:
                 plan: *25
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 8f4eb05e8ec3f49185e\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "8f4eb05e8ec3f49185e5b4002ccb7c20", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 f672c95398eba6774d4\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes 'f672c95398eba6774d4bb59fec465162', !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *26
                 - *27
                 - *28
                 - *29
-                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 8f4eb05e8ec3f49185e\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "8f4eb05e8ec3f49185e5b4002ccb7c20"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 2cc83afb5f9fee93adb\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "2cc83afb5f9fee93adb3240046720e64", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 f672c95398eba6774d4\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes 'f672c95398eba6774d4bb59fec465162'], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 73b7b20a247f6d69e2f\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "73b7b20a247f6d69e2fc29f20c73ec10", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *30
                 - *31
-                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 2cc83afb5f9fee93adb\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "2cc83afb5f9fee93adb3240046720e64"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 73b7b20a247f6d69e2f\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "73b7b20a247f6d69e2fc29f20c73ec10"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: *32
                 trace: *33
                 reached: 0
@@ -278,10 +278,10 @@ Checked:
                 endings: *35
                 logs: {}
                 state:
-                  clock: {start: 1798831833.198921, length: 0.6314523220062256}
+                  clock: {start: 1798832914.8925354, length: 1.0287747383117676}
                   changes:
                   - table: *21
-                    row: ["10", "1", null, "2027-01-01 19:30:33.39851", null]
+                    row: ["10", "1", null, "2027-01-01 19:48:35.1311", null]
                     count: 1
                   - *22
                   - *23
@@ -294,7 +294,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *42
-                  states: [[[Absent], [{Expiring: 4997}]], [[{Expiring: 9974}], [{Expiring: 9961}]], [[{Expiring: 9955}], [{Expiring: 9954}]], [[{Expiring: 9949}], [{Expiring: 9944}]], [[{Expiring: 9940}], [{Expiring: 9924}]], [[{Expiring: 9898}], [Absent]], [[Absent], [{Expiring: 4993}]], [[{Expiring: 9968}], [{Expiring: 9949}]], [[{Expiring: 9926}], [{Expiring: 9919}]], [[{Expiring: 9906}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 4982}]], [[{Expiring: 9972}], [{Expiring: 9957}]], [[{Expiring: 9936}], [{Expiring: 9912}]], [[{Expiring: 9897}], [{Expiring: 9867}]], [[{Expiring: 9854}], [{Expiring: 9822}]], [[{Expiring: 9790}], [Absent]], [[Absent], [{Expiring: 4959}]], [[{Expiring: 9943}], [{Expiring: 9920}]], [[{Expiring: 9903}], [{Expiring: 9871}]], [[{Expiring: 9857}], [Absent]]]
             has_references: false
           - trial: {plan: &43 {order: [A, B], pauses: [*16], swaps_workers: false}, conditions: *42, is_replay: false}
             run:
@@ -302,14 +302,14 @@ Checked:
                 plan: *43
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 4004bd005569174653b\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "4004bd005569174653ba4f4250e41cd9", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 3af31f27c6108cf5f9d\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "3af31f27c6108cf5f9daee4c4fe81b50", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *26
-                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 cddd5ded27d2a6c3a9a\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes 'cddd5ded27d2a6c3a9ae8499364726ec', !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 cddd5ded27d2a6c3a9a\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes 'cddd5ded27d2a6c3a9ae8499364726ec'], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 264cf0171b9a7511c72\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "264cf0171b9a7511c72af1de36e41c5b", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 264cf0171b9a7511c72\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "264cf0171b9a7511c72af1de36e41c5b"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *27
                 - *28
                 - *29
-                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 4004bd005569174653b\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "4004bd005569174653ba4f4250e41cd9"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 3af31f27c6108cf5f9d\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "3af31f27c6108cf5f9daee4c4fe81b50"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 1}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}]
                 trace:
                 - *37
@@ -325,10 +325,10 @@ Checked:
                 endings: *51
                 logs: {}
                 state:
-                  clock: {start: 1798831833.9578855, length: 0.7598931789398193}
+                  clock: {start: 1798832915.9846468, length: 0.8074824810028076}
                   changes:
                   - table: *21
-                    row: ["11", "1", null, "2027-01-01 19:30:34.144797", null]
+                    row: ["11", "1", null, "2027-01-01 19:48:36.18269", null]
                     count: 1
                   - *22
                   - *23
@@ -341,7 +341,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *42
-                  states: [[[Absent], [{Expiring: 4996}]], [[{Expiring: 9808}], [{Expiring: 9717}]], [[{Expiring: 9688}], [{Expiring: 9653}]], [[{Expiring: 9601}], [{Expiring: 9561}]], [[{Expiring: 9545}], [{Expiring: 9533}]], [[{Expiring: 9523}], [{Expiring: 9513}]], [[{Expiring: 9507}], [{Expiring: 9506}]], [[{Expiring: 9495}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 4969}]], [[{Expiring: 9859}], [{Expiring: 9858}]], [[{Expiring: 9846}], [{Expiring: 9836}]], [[{Expiring: 9773}], [{Expiring: 9760}]], [[{Expiring: 9700}], [{Expiring: 9692}]], [[{Expiring: 9683}], [{Expiring: 9637}]], [[{Expiring: 9596}], [{Expiring: 9571}]], [[{Expiring: 9533}], [Absent]]]
             has_references: false
           - trial: {plan: *43, conditions: &60 {keys: [[0, !bytes 'product:1']], expiring: [0], is_real_time: false}, is_replay: false}
             run:
@@ -349,16 +349,16 @@ Checked:
                 plan: *43
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 b560e858ed965ed8c11\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes 'b560e858ed965ed8c119c61e96a4a38f', !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 be2fc74e0607e4a8101\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes 'be2fc74e0607e4a810150f09c6e8c032', !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - {slot: A, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *10, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 8f196c6d094b2e264b0\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "8f196c6d094b2e264b047f1b4a8d4612", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 f19b253e0eff5618e50\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes 'f19b253e0eff5618e50111ec26286ba6', !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - &68 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 4}, stage: Delivered, reply: *7, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - &69 {slot: B, statement: *8, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - &70 {slot: B, statement: *9, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - *31
-                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 8f196c6d094b2e264b0\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "8f196c6d094b2e264b047f1b4a8d4612"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 f19b253e0eff5618e50\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes 'f19b253e0eff5618e50111ec26286ba6'], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *29
-                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 b560e858ed965ed8c11\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes 'b560e858ed965ed8c119c61e96a4a38f'], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 be2fc74e0607e4a8101\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes 'be2fc74e0607e4a810150f09c6e8c032'], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Paused: 1}, {LockExpired: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}, {Answered: 1}, {Answered: 8}, {Answered: 9}, {Ended: A}]
                 trace:
                 - *37
@@ -376,10 +376,10 @@ Checked:
                 endings: &74 {A: *59, B: *20}
                 logs: {}
                 state:
-                  clock: {start: 1798831834.7483625, length: 0.6033117771148682}
+                  clock: {start: 1798832916.9051664, length: 0.9777426719665527}
                   changes:
                   - table: *21
-                    row: ["12", "1", null, "2027-01-01 19:30:35.057133", null]
+                    row: ["12", "1", null, "2027-01-01 19:48:37.391309", null]
                     count: 1
                   - *22
                   - *23
@@ -392,7 +392,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *60
-                  states: [[[Absent], [{Expiring: 4987}]], [[Absent], [{Expiring: 5000}]], &91 [[{Expiring: 9972}], [{Expiring: 9971}]], [[{Expiring: 9964}], [{Expiring: 9962}]], [[{Expiring: 9948}], [{Expiring: 9947}]], [[{Expiring: 9943}], [{Expiring: 9941}]], [[{Expiring: 9936}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 4974}]], [[Absent], [{Expiring: 4976}]], [[{Expiring: 9954}], [{Expiring: 9935}]], [[{Expiring: 9919}], [{Expiring: 9901}]], [[{Expiring: 9875}], [{Expiring: 9851}]], [[{Expiring: 9828}], [{Expiring: 9818}]], [[{Expiring: 9794}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
           - trial: {plan: &61 {order: [A, B], pauses: [*18, *12], swaps_workers: false}, conditions: *60, is_replay: false}
             run:
@@ -400,16 +400,16 @@ Checked:
                 plan: *61
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 2da26a5a4578a98a4c4\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "2da26a5a4578a98a4c45e91ad2ea89a5", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 492b17cca51f8b369bf\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "492b17cca51f8b369bfff2519fc26058", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *26
                 - *27
                 - *28
                 - *29
-                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 2da26a5a4578a98a4c4\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "2da26a5a4578a98a4c45e91ad2ea89a5"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 eaf86c3220dffcdb3d5\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes 'eaf86c3220dffcdb3d52a84dbb34e714', !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 492b17cca51f8b369bf\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "492b17cca51f8b369bfff2519fc26058"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 92c19a52b493adf59b4\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "92c19a52b493adf59b436abce6131e10", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *30
                 - *31
-                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 eaf86c3220dffcdb3d5\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes 'eaf86c3220dffcdb3d52a84dbb34e714'], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 92c19a52b493adf59b4\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "92c19a52b493adf59b436abce6131e10"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {LockExpired: A}, {Answered: 6}, {Paused: 7}, {Answered: 5}, {Ended: A}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
                 trace:
                 - *37
@@ -427,10 +427,10 @@ Checked:
                 endings: {A: *59, B: *19}
                 logs: {}
                 state:
-                  clock: {start: 1798831835.3864963, length: 0.5846898555755615}
+                  clock: {start: 1798832917.9684532, length: 1.5724098682403564}
                   changes:
                   - table: *21
-                    row: ["13", "1", null, "2027-01-01 19:30:35.505901", null]
+                    row: ["13", "1", null, "2027-01-01 19:48:38.211916", null]
                     count: 1
                   - *22
                   - *23
@@ -443,7 +443,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *60
-                  states: [[[Absent], [{Expiring: 4991}]], [[{Expiring: 9981}], [{Expiring: 9977}]], [[{Expiring: 9966}], [{Expiring: 9964}]], [[{Expiring: 9934}], [{Expiring: 9924}]], [[{Expiring: 9922}], [{Expiring: 9915}]], [[Absent], [{Expiring: 4996}]], [[{Expiring: 9977}], [{Expiring: 9976}]], [[{Expiring: 9956}], [{Expiring: 9946}]], [[{Expiring: 9944}], [{Expiring: 9944}]], [[{Expiring: 9929}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 4993}]], [[{Expiring: 9875}], [{Expiring: 9777}]], [[{Expiring: 9731}], [{Expiring: 9669}]], [[{Expiring: 9643}], [{Expiring: 9611}]], [[{Expiring: 9577}], [{Expiring: 9555}]], [[Absent], [{Expiring: 4940}]], [[{Expiring: 9949}], [{Expiring: 9866}]], [[{Expiring: 9816}], [{Expiring: 9808}]], [[{Expiring: 9794}], [{Expiring: 9785}]], [[{Expiring: 9757}], [Absent]]]
             has_references: false
           - trial: {plan: &67 {order: [A, B], pauses: [*17], swaps_workers: false}, conditions: *60, is_replay: false}
             run:
@@ -451,18 +451,18 @@ Checked:
                 plan: *67
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 c0b78573ef8cf7ff87d\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes 'c0b78573ef8cf7ff87d672f91a478d49', !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 3cc09bb53de66542182\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "3cc09bb53de665421827a79fba764e38", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *26
                 - *27
                 - *28
                 - *29
-                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 58c87e95f2477cffb52\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "58c87e95f2477cffb5287c7628bc10f1", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 a901c7389f8662c8b35\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes 'a901c7389f8662c8b356a583f1f1fd4a', !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *68
                 - *69
-                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 c0b78573ef8cf7ff87d\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes 'c0b78573ef8cf7ff87d672f91a478d49'], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 3cc09bb53de66542182\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "3cc09bb53de665421827a79fba764e38"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *70
                 - *31
-                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 58c87e95f2477cffb52\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "58c87e95f2477cffb5287c7628bc10f1"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 a901c7389f8662c8b35\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes 'a901c7389f8662c8b356a583f1f1fd4a'], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: &77 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {LockExpired: A}, {Answered: 5}, {Answered: 6}, {Waited: 7}, {Answered: 4}, {Answered: 7}, {Answered: 8}, {Ended: A}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Ended: B}]
                 trace: &78
                 - *37
@@ -473,22 +473,22 @@ Checked:
                 - [*71, 6]
                 - [*72, 7]
                 - &76 [*56, 4]
-                - [&87 {id: *18, position: 0, pauses_before: 1, is_uncontended: false}, 8]
+                - [{id: *18, position: 0, pauses_before: 1, is_uncontended: false}, 8]
                 - [{id: *54, position: 1, pauses_before: 1, is_uncontended: true}, 9]
-                - [&88 {id: *13, position: 1, pauses_before: 1, is_uncontended: true}, 10]
-                - [&89 {id: *14, position: 1, pauses_before: 1, is_uncontended: true}, 11]
+                - [{id: *13, position: 1, pauses_before: 1, is_uncontended: true}, 10]
+                - [{id: *14, position: 1, pauses_before: 1, is_uncontended: true}, 11]
                 reached: 1
                 exchanges: *73
                 endings: *74
                 logs: {}
                 state:
-                  clock: {start: 1798831836.0534523, length: 0.5875885486602783}
+                  clock: {start: 1798832919.6806548, length: 0.8187229633331299}
                   changes:
                   - table: *21
-                    row: ["14", "1", null, "2027-01-01 19:30:36.225975", null]
+                    row: ["14", "1", null, "2027-01-01 19:48:39.809143", null]
                     count: 1
                   - table: *21
-                    row: ["15", "1", null, "2027-01-01 19:30:36.403736", null]
+                    row: ["15", "1", null, "2027-01-01 19:48:40.073325", null]
                     count: 1
                   - *22
                   - *23
@@ -501,7 +501,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *60
-                  states: [[[Absent], [{Expiring: 4999}]], [[{Expiring: 9992}], [{Expiring: 9991}]], [[{Expiring: 9985}], [{Expiring: 9984}]], [[{Expiring: 9954}], [{Expiring: 9951}]], [[Absent], [{Expiring: 4997}]], [[{Expiring: 9958}], [{Expiring: 9948}]], [[{Expiring: 9931}], [{Expiring: 9922}]], [[{Expiring: 9876}], [{Expiring: 9861}]], [[{Expiring: 9837}], [{Expiring: 9813}]], [[{Expiring: 9801}], [{Expiring: 9799}]], [[{Expiring: 9796}], [{Expiring: 9793}]], [[{Expiring: 9787}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 4984}]], [[{Expiring: 9975}], [{Expiring: 9974}]], [[{Expiring: 9956}], [{Expiring: 9950}]], [[{Expiring: 9938}], [{Expiring: 9903}]], [[Absent], [{Expiring: 5000}]], [[{Expiring: 9976}], [{Expiring: 9969}]], [[{Expiring: 9954}], [{Expiring: 9922}]], [[{Expiring: 9883}], [{Expiring: 9873}]], [[{Expiring: 9858}], [{Expiring: 9838}]], [[{Expiring: 9791}], [{Expiring: 9774}]], [[{Expiring: 9734}], [{Expiring: 9725}]], [[{Expiring: 9680}], [Absent]]]
             has_references: true
           - trial: {plan: *67, conditions: *42, is_replay: false}
             run:
@@ -509,14 +509,14 @@ Checked:
                 plan: *67
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 e00cac48dc249e7a574\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes 'e00cac48dc249e7a5742a266de234258', !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 c085616ce392b16c22a\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes 'c085616ce392b16c22aa0f3af9f682e8', !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *26
                 - *27
                 - *28
                 - *29
-                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 51624d8be48afd993b5\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "51624d8be48afd993b58a2eb78627f43", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 51624d8be48afd993b5\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "51624d8be48afd993b58a2eb78627f43"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 e00cac48dc249e7a574\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes 'e00cac48dc249e7a5742a266de234258'], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 73fd688dc70f788df4a\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "73fd688dc70f788df4a705b5ed9d2ccc", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 73fd688dc70f788df4a\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "73fd688dc70f788df4a705b5ed9d2ccc"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 c085616ce392b16c22a\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes 'c085616ce392b16c22aa0f3af9f682e8'], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}, {Answered: 4}, {Answered: 7}, {Ended: A}]
                 trace:
                 - *37
@@ -532,10 +532,10 @@ Checked:
                 endings: *51
                 logs: {}
                 state:
-                  clock: {start: 1798831837.2005525, length: 0.6019628047943115}
+                  clock: {start: 1798832921.8731186, length: 1.014664649963379}
                   changes:
                   - table: *21
-                    row: ["17", "1", null, "2027-01-01 19:30:37.363176", null]
+                    row: ["17", "1", null, "2027-01-01 19:48:42.188263", null]
                     count: 1
                   - *22
                   - *23
@@ -548,7 +548,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *42
-                  states: [[[Absent], [{Expiring: 4991}]], [[{Expiring: 9960}], [{Expiring: 9954}]], [[{Expiring: 9926}], [{Expiring: 9907}]], [[{Expiring: 9878}], [{Expiring: 9870}]], [[{Expiring: 9718}], [{Expiring: 9702}]], [[{Expiring: 9658}], [{Expiring: 9654}]], [[{Expiring: 9607}], [{Expiring: 9602}]], [[{Expiring: 9578}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 4980}]], [[{Expiring: 9920}], [{Expiring: 9896}]], [[{Expiring: 9875}], [{Expiring: 9864}]], [[{Expiring: 9756}], [{Expiring: 9699}]], [[{Expiring: 9553}], [{Expiring: 9518}]], [[{Expiring: 9500}], [{Expiring: 9460}]], [[{Expiring: 9401}], [{Expiring: 9380}]], [[{Expiring: 9348}], [Absent]]]
             has_references: false
           - trial: {plan: *67, conditions: *60, is_replay: true}
             run:
@@ -556,18 +556,18 @@ Checked:
                 plan: *67
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 4d6685c2851611f4f7f\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "4d6685c2851611f4f7fab65f5a6b8776", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 98cffb183a231d76ecd\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "98cffb183a231d76ecd9077357adf987", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *26
                 - *27
                 - *28
                 - *29
-                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 40d09c58f9e0026db78\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "40d09c58f9e0026db780a5b6c3c9e06e", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 0dd51c2a8c6303e2ad7\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "0dd51c2a8c6303e2ad7f27791c3aa3af", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *68
                 - *69
-                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 4d6685c2851611f4f7f\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "4d6685c2851611f4f7fab65f5a6b8776"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 98cffb183a231d76ecd\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "98cffb183a231d76ecd9077357adf987"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *70
                 - *31
-                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 40d09c58f9e0026db78\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "40d09c58f9e0026db780a5b6c3c9e06e"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 0dd51c2a8c6303e2ad7\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "0dd51c2a8c6303e2ad7f27791c3aa3af"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: *77
                 trace: *78
                 reached: 1
@@ -575,13 +575,13 @@ Checked:
                 endings: *74
                 logs: {}
                 state:
-                  clock: {start: 1798831837.8542178, length: 0.3525676727294922}
+                  clock: {start: 1798832923.0287757, length: 1.123788833618164}
                   changes:
                   - table: *21
-                    row: ["18", "1", null, "2027-01-01 19:30:37.992553", null]
+                    row: ["18", "1", null, "2027-01-01 19:48:43.262854", null]
                     count: 1
                   - table: *21
-                    row: ["19", "1", null, "2027-01-01 19:30:38.131185", null]
+                    row: ["19", "1", null, "2027-01-01 19:48:43.70796", null]
                     count: 1
                   - *22
                   - *23
@@ -594,7 +594,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *60
-                  states: [[[Absent], [{Expiring: 5000}]], [[{Expiring: 9990}], [{Expiring: 9985}]], [[{Expiring: 9973}], [{Expiring: 9972}]], [[{Expiring: 9965}], [{Expiring: 9961}]], [[Absent], [{Expiring: 4982}]], [[{Expiring: 9988}], [{Expiring: 9984}]], [[{Expiring: 9980}], [{Expiring: 9972}]], [[{Expiring: 9956}], [{Expiring: 9955}]], [[{Expiring: 9953}], [{Expiring: 9951}]], [[{Expiring: 9940}], [{Expiring: 9935}]], [[{Expiring: 9934}], [{Expiring: 9933}]], [[{Expiring: 9932}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 4986}]], [[{Expiring: 9958}], [{Expiring: 9939}]], [[{Expiring: 9897}], [{Expiring: 9871}]], [[{Expiring: 9849}], [{Expiring: 9846}]], [[Absent], [{Expiring: 4985}]], [[{Expiring: 9963}], [{Expiring: 9953}]], [[{Expiring: 9931}], [{Expiring: 9908}]], [[{Expiring: 9855}], [{Expiring: 9830}]], [[{Expiring: 9808}], [{Expiring: 9746}]], [[{Expiring: 9684}], [{Expiring: 9669}]], [[{Expiring: 9651}], [{Expiring: 9638}]], [[{Expiring: 9620}], [Absent]]]
             has_references: true
           - trial: {plan: *79, conditions: &82 {keys: [[0, !bytes 'product:1']], expiring: [], is_real_time: false, denial: {key: 0, failure: Timeout}}, is_replay: false}
             run:
@@ -602,14 +602,14 @@ Checked:
                 plan: *79
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 8a1d74400f9e10b0a9a\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "8a1d74400f9e10b0a9ae29a9e9ddea94", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 809fa6b149ad6e1492f\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "809fa6b149ad6e1492f65cfb47c8820a", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *26
                 - *27
-                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 56f261fc2bc1e32600f\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "56f261fc2bc1e32600f4f37efa044d12", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 56f261fc2bc1e32600f\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "56f261fc2bc1e32600f4f37efa044d12"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 8a3e4df10b04c6628dd\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "8a3e4df10b04c6628ddcc6a022ee2ce9", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 8a3e4df10b04c6628dd\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "8a3e4df10b04c6628ddcc6a022ee2ce9"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *28
                 - *29
-                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 8a1d74400f9e10b0a9a\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "8a1d74400f9e10b0a9ae29a9e9ddea94"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 809fa6b149ad6e1492f\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "809fa6b149ad6e1492f65cfb47c8820a"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: *80
                 trace: *81
                 reached: 1
@@ -617,10 +617,10 @@ Checked:
                 endings: *51
                 logs: {}
                 state:
-                  clock: {start: 1798831838.2953107, length: 0.15398788452148438}
+                  clock: {start: 1798832924.7416282, length: 0.5281236171722412}
                   changes:
                   - table: *21
-                    row: ["20", "1", null, "2027-01-01 19:30:38.346134", null]
+                    row: ["20", "1", null, "2027-01-01 19:48:44.925692", null]
                     count: 1
                   - *22
                   - *23
@@ -633,7 +633,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *82
-                  states: [[[Absent], [{Expiring: 5000}]], [[{Expiring: 9995}], [{Expiring: 9994}]], [[{Expiring: 15988}], [{Expiring: 15986}]], [[{Expiring: 15971}], [{Expiring: 15970}]], [[{Expiring: 15964}], [{Expiring: 15962}]], [[{Expiring: 15960}], [{Expiring: 15958}]], [[{Expiring: 15957}], [{Expiring: 15957}]], [[{Expiring: 15953}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 4980}]], [[{Expiring: 9977}], [{Expiring: 9976}]], [[{Expiring: 15983}], [{Expiring: 15979}]], [[{Expiring: 15951}], [{Expiring: 15950}]], [[{Expiring: 15930}], [{Expiring: 15923}]], [[{Expiring: 15918}], [{Expiring: 15914}]], [[{Expiring: 15903}], [{Expiring: 15886}]], [[{Expiring: 15863}], [Absent]]]
             has_references: false
           - trial: {plan: *79, conditions: &84 {keys: [[0, !bytes 'product:1']], expiring: [], is_real_time: false, denial: {key: 0, failure: Error}}, is_replay: false}
             run:
@@ -641,14 +641,14 @@ Checked:
                 plan: *79
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 8e12975eea7eb440397\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "8e12975eea7eb440397eed4647737f98", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 8bae4fd318b835378c7\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "8bae4fd318b835378c79dae820a542b0", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *26
                 - *27
-                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 29d4eaf55f00746aa21\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "29d4eaf55f00746aa214df9666678abd", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: &83 {Error: {message: locklab_source_probe, conflict: null}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: Reject, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 29d4eaf55f00746aa21\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "29d4eaf55f00746aa214df9666678abd"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *83, transaction: null, request: 1, database: 0, is_poll: false, tampering: Reject, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 5cb9cec4099e29f124a\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "5cb9cec4099e29f124ae7e50ff961c49", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: &83 {Error: {message: locklab_source_probe, conflict: null}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: Reject, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 5cb9cec4099e29f124a\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "5cb9cec4099e29f124ae7e50ff961c49"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *83, transaction: null, request: 1, database: 0, is_poll: false, tampering: Reject, overlaps_job: false, follows_response: false}
                 - *28
                 - *29
-                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 8e12975eea7eb440397\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "8e12975eea7eb440397eed4647737f98"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 8bae4fd318b835378c7\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "8bae4fd318b835378c79dae820a542b0"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: *80
                 trace: *81
                 reached: 1
@@ -656,10 +656,10 @@ Checked:
                 endings: *51
                 logs: {}
                 state:
-                  clock: {start: 1798831838.4789963, length: 0.27235841751098633}
+                  clock: {start: 1798832925.5020082, length: 0.7312483787536621}
                   changes:
                   - table: *21
-                    row: ["21", "1", null, "2027-01-01 19:30:38.52108", null]
+                    row: ["21", "1", null, "2027-01-01 19:48:45.681691", null]
                     count: 1
                   - *22
                   - *23
@@ -672,18 +672,18 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *84
-                  states: [[[Absent], [{Expiring: 4998}]], [[{Expiring: 9994}], [{Expiring: 9993}]], [[{Expiring: 15987}], [{Expiring: 15984}]], [[{Expiring: 15967}], [{Expiring: 15964}]], [[{Expiring: 15948}], [{Expiring: 15946}]], [[{Expiring: 15942}], [{Expiring: 15938}]], [[{Expiring: 15934}], [{Expiring: 15930}]], [[{Expiring: 15926}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 4994}]], [[{Expiring: 9982}], [{Expiring: 9960}]], [[{Expiring: 15976}], [{Expiring: 15959}]], [[{Expiring: 15939}], [{Expiring: 15932}]], [[{Expiring: 15876}], [{Expiring: 15855}]], [[{Expiring: 15827}], [{Expiring: 15815}]], [[{Expiring: 15788}], [{Expiring: 15764}]], [[{Expiring: 15753}], [Absent]]]
             has_references: false
-          - trial: {plan: *79, conditions: &90 {keys: [[0, !bytes 'product:1']], expiring: [], is_real_time: false, denial: {key: 0, failure: Disconnect}}, is_replay: false}
+          - trial: {plan: *79, conditions: &89 {keys: [[0, !bytes 'product:1']], expiring: [], is_real_time: false, denial: {key: 0, failure: Disconnect}}, is_replay: false}
             run:
               Ok:
                 plan: *79
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 ef8c6d8c1ea8e60bfd2\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes 'ef8c6d8c1ea8e60bfd285f011815ad9d', !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 75dcdd7afd414468409\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "75dcdd7afd41446840974d8a25b561f6", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *26
                 - *27
-                - {slot: B, statement: &85 {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 2184a8d951a2eb2b9e2\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes "2184a8d951a2eb2b9e204ae5ae452fc7", !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: &85 {Redis: {name: EVALSHA, text: "evalsha 96da70f7716f27d278a\u2026 1 product:1 aaab3d712ea14bc4c83\u2026 5000", arguments: [!bytes "96da70f7716f27d278a5218544df37fd8b0a5e4c", [49], !bytes 'product:1', !bytes 'aaab3d712ea14bc4c832c060e8a313f0', !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: "96da70f7716f27d278a5218544df37fd8b0a5e4c", parts: ["96da70f7716f27d278a\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
                 - {slot: B, statement: *85, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
                 - {slot: B, statement: *85, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
                 - {slot: B, statement: *85, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
@@ -708,52 +708,11 @@ Checked:
                 - {slot: B, statement: *85, preamble: [], session: {Sql: 25}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
                 - {slot: B, statement: *85, preamble: [], session: {Sql: 26}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
                 - {slot: B, statement: *85, preamble: [], session: {Sql: 27}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 28}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 29}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 30}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 31}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 32}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 33}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 34}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 35}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 36}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 37}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 38}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 39}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 40}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 41}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 42}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 43}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 44}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 45}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 46}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 47}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 48}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 49}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 50}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha aed6f382e410db8ba79\u2026 1 product:1 ef8c6d8c1ea8e60bfd2\u2026 5000", arguments: [!bytes 'aed6f382e410db8ba7926d4e5e9aab410bf2a78a', [49], !bytes 'product:1', !bytes 'ef8c6d8c1ea8e60bfd285f011815ad9d', !bytes "5000"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: aed6f382e410db8ba7926d4e5e9aab410bf2a78a, parts: ["aed6f382e410db8ba79\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Error: {message: NOSCRIPT No matching script. Please use EVAL., conflict: null}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 51}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 52}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 53}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 54}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 55}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 56}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 57}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 58}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 59}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 60}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 61}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 62}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 63}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 64}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *85, preamble: [], session: {Sql: 65}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: *85, preamble: [], session: {Sql: 28}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 aaab3d712ea14bc4c83\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes 'aaab3d712ea14bc4c832c060e8a313f0'], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 28}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *28
-                - {slot: A, statement: {Redis: {name: EVAL, text: "eval -- Return 0 if an e\u2026 1 product:1 ef8c6d8c1ea8e60bfd2\u2026 5000", arguments: [!bytes "\n  -- Return 0 if an entry exists with a *different* lock value.\n  for i, key in ipairs(KEYS) do\n    if redis.call(\"get\", key) ~= ARGV[1] then\n      return 0\n    end\n  end\n\n  -- Update the entry for e", [49], !bytes 'product:1', !bytes 'ef8c6d8c1ea8e60bfd285f011815ad9d', !bytes "5000"], keys: [[EVAL, !bytes 'product:1']], script_hash: aed6f382e410db8ba7926d4e5e9aab410bf2a78a, parts: ["2e5c09833c55cde2"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *29
-                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 ef8c6d8c1ea8e60bfd2\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes 'ef8c6d8c1ea8e60bfd285f011815ad9d'], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 66}, stage: Delivered, reply: *10, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 66}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 2184a8d951a2eb2b9e2\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "2184a8d951a2eb2b9e204ae5ae452fc7"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 65}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVALSHA, text: "evalsha e4612211c9f8f51c257\u2026 1 product:1 75dcdd7afd414468409\u2026", arguments: [!bytes 'e4612211c9f8f51c257e26e056b0a654b3187242', [49], !bytes 'product:1', !bytes "75dcdd7afd41446840974d8a25b561f6"], keys: [[EVALSHA, !bytes 'product:1']], script_hash: e4612211c9f8f51c257e26e056b0a654b3187242, parts: ["e4612211c9f8f51c257\u2026"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events:
                 - {Answered: 0}
                 - {Answered: 1}
@@ -785,54 +744,12 @@ Checked:
                 - {Answered: 27}
                 - {Answered: 28}
                 - {Answered: 29}
+                - {Ended: B}
+                - {Answered: 2}
                 - {Answered: 30}
                 - {Answered: 31}
                 - {Answered: 32}
-                - {Answered: 33}
-                - {Answered: 34}
-                - {Answered: 35}
-                - {Answered: 36}
-                - {Answered: 37}
-                - {Answered: 38}
-                - {Answered: 39}
-                - {Answered: 40}
-                - {Answered: 41}
-                - {Answered: 42}
-                - {Answered: 43}
-                - {Answered: 44}
-                - {Answered: 45}
-                - {Answered: 46}
-                - {Answered: 47}
-                - {Answered: 48}
-                - {Answered: 49}
-                - {Answered: 50}
-                - {Answered: 52}
-                - {Answered: 53}
-                - {Answered: 54}
-                - {Answered: 55}
-                - {Answered: 56}
-                - {Answered: 57}
-                - {Answered: 58}
-                - {Answered: 59}
-                - {Answered: 60}
-                - {Answered: 61}
-                - {Answered: 62}
-                - {Answered: 63}
-                - {Answered: 64}
-                - {Answered: 65}
-                - {Polled: B}
-                - {Answered: 2}
-                - {Answered: 51}
-                - {Answered: 67}
-                - {Answered: 68}
-                - {Answered: 69}
-                - {Answered: 70}
                 - {Ended: A}
-                - {Answered: 66}
-                - {Answered: 71}
-                - {Answered: 72}
-                - {Answered: 73}
-                - {Ended: B}
                 trace:
                 - *37
                 - *38
@@ -862,61 +779,20 @@ Checked:
                 - [{id: {actor: B, label: 1673404084, occurrence: 23}, position: 1, pauses_before: 1, is_uncontended: false}, 26]
                 - [{id: {actor: B, label: 1673404084, occurrence: 24}, position: 1, pauses_before: 1, is_uncontended: false}, 27]
                 - [{id: {actor: B, label: 1673404084, occurrence: 25}, position: 1, pauses_before: 1, is_uncontended: false}, 28]
-                - [{id: {actor: B, label: 1673404084, occurrence: 26}, position: 1, pauses_before: 1, is_uncontended: false}, 29]
-                - [{id: {actor: B, label: 1673404084, occurrence: 27}, position: 1, pauses_before: 1, is_uncontended: false}, 30]
-                - [{id: {actor: B, label: 1673404084, occurrence: 28}, position: 1, pauses_before: 1, is_uncontended: false}, 31]
-                - [{id: {actor: B, label: 1673404084, occurrence: 29}, position: 1, pauses_before: 1, is_uncontended: false}, 32]
-                - [{id: {actor: B, label: 1673404084, occurrence: 30}, position: 1, pauses_before: 1, is_uncontended: false}, 33]
-                - [{id: {actor: B, label: 1673404084, occurrence: 31}, position: 1, pauses_before: 1, is_uncontended: false}, 34]
-                - [{id: {actor: B, label: 1673404084, occurrence: 32}, position: 1, pauses_before: 1, is_uncontended: false}, 35]
-                - [{id: {actor: B, label: 1673404084, occurrence: 33}, position: 1, pauses_before: 1, is_uncontended: false}, 36]
-                - [{id: {actor: B, label: 1673404084, occurrence: 34}, position: 1, pauses_before: 1, is_uncontended: false}, 37]
-                - [{id: {actor: B, label: 1673404084, occurrence: 35}, position: 1, pauses_before: 1, is_uncontended: false}, 38]
-                - [{id: {actor: B, label: 1673404084, occurrence: 36}, position: 1, pauses_before: 1, is_uncontended: false}, 39]
-                - [{id: {actor: B, label: 1673404084, occurrence: 37}, position: 1, pauses_before: 1, is_uncontended: false}, 40]
-                - [{id: {actor: B, label: 1673404084, occurrence: 38}, position: 1, pauses_before: 1, is_uncontended: false}, 41]
-                - [{id: {actor: B, label: 1673404084, occurrence: 39}, position: 1, pauses_before: 1, is_uncontended: false}, 42]
-                - [{id: {actor: B, label: 1673404084, occurrence: 40}, position: 1, pauses_before: 1, is_uncontended: false}, 43]
-                - [{id: {actor: B, label: 1673404084, occurrence: 41}, position: 1, pauses_before: 1, is_uncontended: false}, 44]
-                - [{id: {actor: B, label: 1673404084, occurrence: 42}, position: 1, pauses_before: 1, is_uncontended: false}, 45]
-                - [{id: {actor: B, label: 1673404084, occurrence: 43}, position: 1, pauses_before: 1, is_uncontended: false}, 46]
-                - [{id: {actor: B, label: 1673404084, occurrence: 44}, position: 1, pauses_before: 1, is_uncontended: false}, 47]
-                - [{id: {actor: B, label: 1673404084, occurrence: 45}, position: 1, pauses_before: 1, is_uncontended: false}, 48]
-                - [{id: {actor: B, label: 1673404084, occurrence: 46}, position: 1, pauses_before: 1, is_uncontended: false}, 49]
-                - [{id: {actor: B, label: 1673404084, occurrence: 47}, position: 1, pauses_before: 1, is_uncontended: false}, 50]
-                - [{id: {actor: B, label: 1673404084, occurrence: 48}, position: 1, pauses_before: 1, is_uncontended: false}, 52]
-                - [{id: {actor: B, label: 1673404084, occurrence: 49}, position: 1, pauses_before: 1, is_uncontended: false}, 53]
-                - [{id: {actor: B, label: 1673404084, occurrence: 50}, position: 1, pauses_before: 1, is_uncontended: false}, 54]
-                - [{id: {actor: B, label: 1673404084, occurrence: 51}, position: 1, pauses_before: 1, is_uncontended: false}, 55]
-                - [{id: {actor: B, label: 1673404084, occurrence: 52}, position: 1, pauses_before: 1, is_uncontended: false}, 56]
-                - [{id: {actor: B, label: 1673404084, occurrence: 53}, position: 1, pauses_before: 1, is_uncontended: false}, 57]
-                - [{id: {actor: B, label: 1673404084, occurrence: 54}, position: 1, pauses_before: 1, is_uncontended: false}, 58]
-                - [{id: {actor: B, label: 1673404084, occurrence: 55}, position: 1, pauses_before: 1, is_uncontended: false}, 59]
-                - [{id: {actor: B, label: 1673404084, occurrence: 56}, position: 1, pauses_before: 1, is_uncontended: false}, 60]
-                - [{id: {actor: B, label: 1673404084, occurrence: 57}, position: 1, pauses_before: 1, is_uncontended: false}, 61]
-                - [{id: {actor: B, label: 1673404084, occurrence: 58}, position: 1, pauses_before: 1, is_uncontended: false}, 62]
-                - [{id: {actor: B, label: 1673404084, occurrence: 59}, position: 1, pauses_before: 1, is_uncontended: false}, 63]
-                - [{id: {actor: B, label: 1673404084, occurrence: 60}, position: 1, pauses_before: 1, is_uncontended: false}, 64]
-                - [{id: {actor: B, label: 1673404084, occurrence: 61}, position: 1, pauses_before: 1, is_uncontended: false}, 65]
-                - [{id: *36, position: 0, pauses_before: 1, is_uncontended: false}, 2]
-                - [{id: {actor: A, label: 3977862149, occurrence: 0}, position: 0, pauses_before: 1, is_uncontended: false}, 51]
-                - [{id: *39, position: 0, pauses_before: 1, is_uncontended: false}, 67]
-                - [{id: {actor: A, label: 3200327374, occurrence: 0}, position: 0, pauses_before: 1, is_uncontended: false}, 68]
-                - [{id: *17, position: 0, pauses_before: 1, is_uncontended: false}, 69]
-                - [*87, 70]
-                - [{id: {actor: B, label: 1673404084, occurrence: 62}, position: 1, pauses_before: 1, is_uncontended: true}, 66]
-                - [{id: *12, position: 1, pauses_before: 1, is_uncontended: true}, 71]
-                - [*88, 72]
-                - [*89, 73]
+                - [*45, 29]
+                - *87
+                - [*88, 30]
+                - [*56, 31]
+                - [*57, 32]
                 reached: 1
-                exchanges: *34
-                endings: *35
+                exchanges: *50
+                endings: *51
                 logs: {}
                 state:
-                  clock: {start: 1798831838.8072865, length: 6.629805564880371}
+                  clock: {start: 1798832926.34443, length: 3.801037311553955}
                   changes:
                   - table: *21
-                    row: ["22", "1", null, "2027-01-01 19:30:38.898202", null]
+                    row: ["22", "1", null, "2027-01-01 19:48:46.548001", null]
                     count: 1
                   - *22
                   - *23
@@ -928,91 +804,50 @@ Checked:
                   delay_queues: []
                   has_unread_keys: false
                 lock_watch:
-                  conditions: *90
+                  conditions: *89
                   states:
-                  - [[Absent], [{Expiring: 4999}]]
-                  - *91
-                  - [[{Expiring: 15985}], [{Expiring: 15982}]]
-                  - [[{Expiring: 15901}], [{Expiring: 15900}]]
-                  - [[{Expiring: 15816}], [{Expiring: 15813}]]
-                  - [[{Expiring: 15736}], [{Expiring: 15735}]]
-                  - [[{Expiring: 15651}], [{Expiring: 15651}]]
-                  - [[{Expiring: 15577}], [{Expiring: 15575}]]
-                  - [[{Expiring: 15504}], [{Expiring: 15504}]]
-                  - [[{Expiring: 15432}], [{Expiring: 15431}]]
-                  - [[{Expiring: 15360}], [{Expiring: 15359}]]
-                  - [[{Expiring: 15287}], [{Expiring: 15287}]]
-                  - [[{Expiring: 15212}], [{Expiring: 15210}]]
-                  - [[{Expiring: 15138}], [{Expiring: 15134}]]
-                  - [[{Expiring: 15062}], [{Expiring: 15057}]]
-                  - [[{Expiring: 14982}], [{Expiring: 14977}]]
-                  - [[{Expiring: 14900}], [{Expiring: 14897}]]
-                  - [[{Expiring: 14820}], [{Expiring: 14819}]]
-                  - [[{Expiring: 14747}], [{Expiring: 14747}]]
-                  - [[{Expiring: 14669}], [{Expiring: 14667}]]
-                  - [[{Expiring: 14595}], [{Expiring: 14594}]]
-                  - [[{Expiring: 14520}], [{Expiring: 14517}]]
-                  - [[{Expiring: 14444}], [{Expiring: 14441}]]
-                  - [[{Expiring: 14365}], [{Expiring: 14365}]]
-                  - [[{Expiring: 14292}], [{Expiring: 14292}]]
-                  - [[{Expiring: 14208}], [{Expiring: 14207}]]
-                  - [[{Expiring: 14130}], [{Expiring: 14128}]]
-                  - [[{Expiring: 14049}], [{Expiring: 14048}]]
-                  - [[{Expiring: 13955}], [{Expiring: 13914}]]
-                  - [[{Expiring: 13815}], [{Expiring: 13802}]]
-                  - [[{Expiring: 13717}], [{Expiring: 13709}]]
-                  - [[{Expiring: 13629}], [{Expiring: 13626}]]
-                  - [[{Expiring: 13552}], [{Expiring: 13551}]]
-                  - [[{Expiring: 13470}], [{Expiring: 13457}]]
-                  - [[{Expiring: 13343}], [{Expiring: 13334}]]
-                  - [[{Expiring: 13252}], [{Expiring: 13251}]]
-                  - [[{Expiring: 13162}], [{Expiring: 13161}]]
-                  - [[{Expiring: 13077}], [{Expiring: 13071}]]
-                  - [[{Expiring: 12974}], [{Expiring: 12952}]]
-                  - [[{Expiring: 12870}], [{Expiring: 12862}]]
-                  - [[{Expiring: 12773}], [{Expiring: 12766}]]
-                  - [[{Expiring: 12614}], [{Expiring: 12607}]]
-                  - [[{Expiring: 12506}], [{Expiring: 12504}]]
-                  - [[{Expiring: 12385}], [{Expiring: 12368}]]
-                  - [[{Expiring: 12266}], [{Expiring: 12253}]]
-                  - [[{Expiring: 12160}], [{Expiring: 12155}]]
-                  - [[{Expiring: 12005}], [{Expiring: 12004}]]
-                  - [[{Expiring: 11910}], [{Expiring: 11907}]]
-                  - [[{Expiring: 11811}], [{Expiring: 11810}]]
-                  - [[{Expiring: 11714}], [{Expiring: 11709}]]
-                  - [[{Expiring: 11617}], [{Expiring: 11616}]]
-                  - [[{Expiring: 11499}], [{Expiring: 11499}]]
-                  - [[{Expiring: 11347}], [{Expiring: 11345}]]
-                  - [[{Expiring: 11213}], [{Expiring: 11212}]]
-                  - [[{Expiring: 11110}], [{Expiring: 11109}]]
-                  - [[{Expiring: 11020}], [{Expiring: 11010}]]
-                  - [[{Expiring: 10912}], [{Expiring: 10910}]]
-                  - [[{Expiring: 10794}], [{Expiring: 10758}]]
-                  - [[{Expiring: 10655}], [{Expiring: 10641}]]
-                  - [[{Expiring: 10518}], [{Expiring: 10505}]]
-                  - [[{Expiring: 10354}], [{Expiring: 10353}]]
-                  - [[{Expiring: 10241}], [{Expiring: 10222}]]
-                  - [[{Expiring: 10118}], [{Expiring: 10114}]]
-                  - [[{Expiring: 9986}], [{Expiring: 9948}]]
-                  - [[{Expiring: 9845}], [{Expiring: 9828}]]
-                  - [[{Expiring: 9812}], [{Expiring: 9807}]]
-                  - [[{Expiring: 9790}], [{Expiring: 9785}]]
-                  - [[{Expiring: 9780}], [{Expiring: 4984}]]
-                  - [[{Expiring: 9981}], [{Expiring: 9979}]]
-                  - [[{Expiring: 9972}], [Absent]]
-                  - [[Absent], [{Expiring: 4995}]]
-                  - [[{Expiring: 9984}], [{Expiring: 9976}]]
-                  - [[{Expiring: 9964}], [{Expiring: 9963}]]
-                  - [[{Expiring: 9960}], [Absent]]
+                  - [[Absent], [{Expiring: 4989}]]
+                  - [[{Expiring: 9974}], [{Expiring: 9968}]]
+                  - [[{Expiring: 15969}], [{Expiring: 15945}]]
+                  - [[{Expiring: 15814}], [{Expiring: 15802}]]
+                  - [[{Expiring: 15665}], [{Expiring: 15652}]]
+                  - [[{Expiring: 15485}], [{Expiring: 15464}]]
+                  - [[{Expiring: 15291}], [{Expiring: 15280}]]
+                  - [[{Expiring: 15147}], [{Expiring: 15137}]]
+                  - [[{Expiring: 15051}], [{Expiring: 15041}]]
+                  - [[{Expiring: 14933}], [{Expiring: 14924}]]
+                  - [[{Expiring: 14833}], [{Expiring: 14829}]]
+                  - [[{Expiring: 14736}], [{Expiring: 14726}]]
+                  - [[{Expiring: 14628}], [{Expiring: 14611}]]
+                  - [[{Expiring: 14496}], [{Expiring: 14488}]]
+                  - [[{Expiring: 14365}], [{Expiring: 14340}]]
+                  - [[{Expiring: 14243}], [{Expiring: 14227}]]
+                  - [[{Expiring: 14120}], [{Expiring: 14110}]]
+                  - [[{Expiring: 14017}], [{Expiring: 14016}]]
+                  - [[{Expiring: 13906}], [{Expiring: 13906}]]
+                  - [[{Expiring: 13796}], [{Expiring: 13792}]]
+                  - [[{Expiring: 13693}], [{Expiring: 13685}]]
+                  - [[{Expiring: 13565}], [{Expiring: 13552}]]
+                  - [[{Expiring: 13430}], [{Expiring: 13419}]]
+                  - [[{Expiring: 13289}], [{Expiring: 13277}]]
+                  - [[{Expiring: 13177}], [{Expiring: 13169}]]
+                  - [[{Expiring: 13036}], [{Expiring: 13000}]]
+                  - [[{Expiring: 12853}], [{Expiring: 12835}]]
+                  - [[{Expiring: 12732}], [{Expiring: 12728}]]
+                  - [[{Expiring: 12704}], [{Expiring: 12703}]]
+                  - [[{Expiring: 12656}], [{Expiring: 12653}]]
+                  - [[{Expiring: 12645}], [{Expiring: 12644}]]
+                  - [[{Expiring: 12635}], [{Expiring: 12620}]]
+                  - [[{Expiring: 12612}], [Absent]]
             has_references: false
         sources:
           "0": {was_tried: true, traces: [], naming_table: []}
           "4":
             was_tried: true
             traces:
-            - [*16, [&94 {file: redlock_shop.js, line: 14, function: sell, is_package: false}, &92 {file: redlock/dist/cjs/index.js, line: 457, function: Redlock.using, is_package: true}, &93 {file: redlock_shop.js, line: 33, function: Server.handle, is_package: false}]]
-            - [*36, [&95 {file: redlock_shop.js, line: 17, function: sell, is_package: false}, *92, *93]]
-            naming_table: [[1062175547, *94], [1062175547, *93], [586979730, *95], [586979730, *93]]
+            - [*16, [&92 {file: redlock_shop.js, line: 14, function: sell, is_package: false}, &90 {file: redlock/dist/cjs/index.js, line: 457, function: Redlock.using, is_package: true}, &91 {file: redlock_shop.js, line: 33, function: Server.handle, is_package: false}]]
+            - [*36, [&93 {file: redlock_shop.js, line: 17, function: sell, is_package: false}, *90, *91]]
+            naming_table: [[1062175547, *92], [1062175547, *91], [586979730, *93], [586979730, *91]]
         failure: null
   unchecked: []
   independent: []
