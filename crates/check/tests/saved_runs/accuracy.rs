@@ -73,7 +73,7 @@ pub fn assert_published(reports: &[(&Case, Report)]) {
     ];
     let table = rows.each_ref().map(|(programs, result, (names, total))| {
         let percent = 100.0 * names.len() as f64 / *total as f64;
-        format!("| {programs} | {result} | {} of {total} ({percent:.0}%) |", names.len())
+        format!("| {programs} | {result} | {} of {total} ({percent:.1}%) |", names.len())
     });
     let table = table.join("\n");
     let page = fs::read_to_string(PAGE).unwrap();
