@@ -206,14 +206,14 @@ fn verdict(verdict: Verdict) -> Vec<String> {
         }
         Verdict::Reply => "The data matches a serial run, but a response does not.",
         Verdict::Cache => {
-            "Beside SQL, a Redis value matches no serial run. The text says \"Redis key\" unless the runs show a cache."
+            "In an application with both SQL and Redis, a Redis value matches no serial run. The finding's title says \"Cache\" if the key is used as one, and otherwise \"Redis key\"."
         }
         Verdict::Repeat => "A retry repeats an email, or a call without an idempotency key.",
         Verdict::PartialLoss => {
             "An idempotent operation reported success after a database error, and did only part of its work."
         }
         Verdict::Order => {
-            "The two serial orders leave different values. The text shows it only if a status goes backwards, or with `--details`."
+            "The two serial orders leave different values. The text report shows this note only if a status goes backwards, as from `shipped` to `paid`, or with `--details`."
         }
     };
     let severity = if verdict == Verdict::Procedure {

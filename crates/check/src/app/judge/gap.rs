@@ -23,65 +23,87 @@ use crate::engine::{redis_command::KeyId, text::shorten};
 #[strum(serialize_all = "kebab-case")]
 #[cfg_attr(test, derive(strum::EnumMessage))]
 pub(crate) enum Gap {
-    /// `--budget`, `--time` or an interruption ended the search before a schedule with one pause.
+    /// Some schedules with one pause did not run, because `--budget`, `--time` or an interruption
+    /// ended the search. Raise the limit that the report names.
     PauseLeftOut,
-    /// The operation did not send the statement before which it was to pause.
+    /// Locklab planned to pause an operation before a statement, but the operation did not send
+    /// that statement in this run. If your code takes a random path, make the path fixed for the
+    /// check.
     PauseMissed,
-    /// The search ended before a fault of an idempotent operation.
+    /// The search ended before Locklab had injected every fault, such as a crash, into an
+    /// idempotent operation. Raise the limit that the report names.
     FaultLeftOut,
-    /// A fault could not be injected, or the operation never responded after it.
+    /// Locklab could not inject a planned fault, or the operation never responded after the fault.
+    /// Check whether your code hangs after a lost connection or a database error.
     FaultMissed,
-    /// A stored routine or a long batch has several statements, and no pause is possible between
-    /// them.
+    /// A stored routine or a long batch runs several statements in one call. Locklab cannot pause
+    /// between those statements, so review their locking yourself.
     Procedure,
-    /// One worker ran two jobs at once. Without a finding, the check is inconclusive. Set its
-    /// concurrency to 1.
+    /// One worker ran two jobs at once, so Locklab could not pause the jobs separately. Unless it
+    /// finds a failure, the check is inconclusive. Set the worker's concurrency to 1.
     OverlappingJobs,
-    /// A job was still waiting for its time when the run ended. Shorten its delay for the check.
+    /// A job was scheduled for a time after the end of the run, so it never ran. Shorten its delay
+    /// for the check.
     DelayedJob,
-    /// The idle application repeats a statement on a table that operations write, so it is never
-    /// paused.
+    /// Your application repeats a statement even while idle, on a table that the operations write.
+    /// Locklab never pauses that statement. If it belongs to a queue's consumer, start the consumer
+    /// with `--worker`.
     BackgroundStatement,
-    /// A value differs in every run, so a wrong one would pass. Test it with `--invariant`.
+    /// Locklab could not tell whether a value is correct, usually because the value differs in
+    /// every run. The report names the value. If it is in an SQL table, test it with `--invariant`.
     UncomparedValue,
-    /// The operations interleaved as they do in no serial run, and wrote a value that cannot be
-    /// compared exactly, such as a hash or a short random code.
+    /// The two operations used the same data at the same time, so one may have written a value
+    /// based on a stale read. Locklab cannot tell, because the value varies between runs, as a hash
+    /// or a random code does. Test the value with `--invariant`.
     StaleWrite,
-    /// A schedule sent other notifications, Redis messages, increments or GETs to the stub than any
-    /// serial run.
+    /// Under concurrency, the application sent different database notifications, Redis messages,
+    /// increments or scripts, or different GETs to the stub. Locklab does not know their effect.
+    /// Check whether an extra or a missing one does harm.
     UncomparedEffect,
-    /// A schedule printed a stack trace that no serial run has.
+    /// Under concurrency, one of your processes printed a stack trace. That never happened in a
+    /// serial run. Look for an exception that your code logs and then ignores.
     LoggedError,
-    /// An idempotent operation responds before its first write, so nothing retries that write.
+    /// An idempotent operation responds before its first write. If that write fails, the client has
+    /// already seen a success, and does not retry. Store the work before you respond.
     WriteAfterResponse,
-    /// Too many new rows look alike to match their ids.
+    /// A run inserted so many similar rows that Locklab could not match their ids with those of a
+    /// serial run. A reference to the wrong row could pass. Use fewer rows, or rows with distinct
+    /// values.
     AmbiguousRows,
-    /// A response is longer than 512 KiB.
+    /// A response is longer than 512 KiB, so Locklab did not compare all of it. Use less test data.
     LongReply,
-    /// No request went to `$APP_URL`, so a 500 counts as a refusal.
+    /// Your command sent no request to `$APP_URL`, so Locklab saw no HTTP status, and cannot tell a
+    /// 500 from a refusal. Send the requests to `$APP_URL`.
     UnseenResponses,
-    /// A redirect may be a success or a refusal. Set the operation's key `success`.
+    /// The application responded with a redirect that may mean either success or refusal. In a
+    /// named operation, describe the successful response with the key `success`.
     UnclearSuccess,
-    /// The operation did its work for only one value of `BUYER`.
+    /// The operation did its work for only one value of `BUYER`, so two users never competed. Check
+    /// that your setup creates both users, and that both can log in.
     IdleBuyer,
-    /// Both operations sent one idempotency key. Stripe answers that with a 409 while the first
-    /// call runs, but the stub never does.
+    /// Both operations sent the same idempotency key to the stub. Stripe returns a 409 if the first
+    /// call is still running, but the stub never does. Check that your code handles that 409.
     KeyInUse,
-    /// A warning did not show again in a replay.
+    /// A schedule caused a warning, but a replay of that schedule did not, so Locklab reports no
+    /// finding. Run the check again to see whether the warning returns.
     UnrepeatedWarning,
-    /// A recorded request changed something, but could not be checked. The report says why.
+    /// A recorded request changed data, but Locklab could not check it. The report says why. Remove
+    /// that cause, or check the request as a named operation.
     RequestLeftOut,
-    /// The time was up before a pair of different recorded requests. Raise `--time`.
+    /// The check ended before Locklab had raced every pair of different recorded requests. Raise
+    /// `--time`.
     PairLeftOut,
-    /// In a recording, work in the background writes a table at no fixed time, so that table is not
-    /// compared.
+    /// During a recording, background work wrote a table at unpredictable times, so Locklab does
+    /// not compare that table. If a request starts the work, check that request as a named
+    /// operation.
     BackgroundWork,
-    /// An operation failed for a reason outside the data, such as a rate limit, an expired token,
-    /// or a block of ids in memory. Turn the limit off, lengthen the token's lifetime, or take the
-    /// ids from a sequence.
+    /// An operation failed for a reason that restoring the data does not undo, such as a rate
+    /// limit, an expired token, or ids that each instance allocates in memory. Turn the limit off,
+    /// lengthen the token's lifetime, or take the ids from a sequence.
     UnreliableBaseline,
-    /// A response with the status of a success refused a request, as in no serial run. It may report
-    /// a crash.
+    /// Under concurrency, the application returned a success status with an error body, such as
+    /// `200 {"ok": false}`. That response never occurred in a serial run. Check your application's
+    /// log for a swallowed exception.
     UnexplainedRefusal,
 }
 

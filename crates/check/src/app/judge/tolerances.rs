@@ -83,62 +83,62 @@ pub(crate) struct Tolerance {
 pub(crate) const TOLERANCES: &[Tolerance] = &[
     Tolerance {
         excuse: None,
-        reason: "a retry responded in another way than a single attempt, or rewrote a Redis key without a fault",
+        reason: "a retry got a different response, such as 'already paid', or rewrote a Redis key after an undisturbed first attempt",
         admits: is_response_of_retry,
     },
     Tolerance {
         excuse: None,
-        reason: "after an injected database error, an operation failed, or did all of its work",
+        reason: "after an injected database error, an operation either reported the failure or still did all of its work",
         admits: is_handled_write_error,
     },
     Tolerance {
         excuse: None,
-        reason: "an operation ended with an error that it also has in a serial run",
+        reason: "an operation ended with an error that also occurs in a serial run",
         admits: is_serial_error,
     },
     Tolerance {
         excuse: None,
-        reason: "an operation answered a violated constraint with 409",
+        reason: "an operation violated a database constraint, and responded with 409 Conflict",
         admits: is_reported_conflict,
     },
     Tolerance {
         excuse: None,
-        reason: "a Redis key has a generated name, or only a queue's library writes it",
+        reason: "an extra or missing Redis key has a generated name, or belongs to a queue library",
         admits: is_generated_key,
     },
     Tolerance {
         excuse: None,
-        reason: "an operation that ended differently also sent other messages, or logged an error",
+        reason: "messages or logged errors differed along with an operation's response, which is judged separately",
         admits: is_output_of_other_ending,
     },
     Tolerance {
         excuse: None,
-        reason: "a holder had used up a fencing token, and was then rejected or acquired the lock again",
+        reason: "a fencing token is higher, because a holder was rejected or acquired the lock again",
         admits: is_unused_token,
     },
     Tolerance {
         excuse: Some(Excuse::PauseTimeout),
-        reason: "an operation failed as it does alone after an equally long pause",
+        reason: "Locklab's pause made an operation fail, which also happens without a second operation",
         admits: is_pause_timeout,
     },
     Tolerance {
         excuse: Some(Excuse::LateJob),
-        reason: "the run ended before its last job, which the replays waited for",
+        reason: "the run ended before its last job, and the difference was gone when Locklab waited for that job",
         admits: |Comparison { reruns, .. }, _| reruns.is_unrepeated && reruns.has_late_job,
     },
     Tolerance {
         excuse: Some(Excuse::RandomValue),
-        reason: "a value that varies by chance differed, but not in a replay",
+        reason: "a random value looked wrong once, but not when Locklab repeated the schedule",
         admits: is_random_value,
     },
     Tolerance {
         excuse: Some(Excuse::SessionWrite),
-        reason: "an operation failed, and then saved its session as it does after a success",
+        reason: "a failed operation still saved its session, as a successful one does",
         admits: is_session_write,
     },
     Tolerance {
         excuse: Some(Excuse::LockTimeout),
-        reason: "an operation gave up waiting for the lock of a paused one",
+        reason: "an operation timed out waiting for a lock that the paused operation held",
         admits: is_lock_timeout,
     },
     Tolerance {
@@ -148,32 +148,32 @@ pub(crate) const TOLERANCES: &[Tolerance] = &[
     },
     Tolerance {
         excuse: Some(Excuse::SharedWork),
-        reason: "each operation did a part of a batch, and neither replied as if it had done all",
+        reason: "each operation did a part of a batch, and neither claimed to have done all of it",
         admits: is_shared_work,
     },
     Tolerance {
         excuse: Some(Excuse::WholeRequests),
-        reason: "an operation was refused between two of its requests, and left what the first did",
+        reason: "an operation's later request was refused, and the writes of its earlier request remained",
         admits: |_, difference| matches!(difference, Difference::RequestOrder),
     },
     Tolerance {
         excuse: Some(Excuse::RpcError),
-        reason: "an operation gave a GraphQL or RPC error that no serial run has, which may be a crash",
+        reason: "an operation returned a GraphQL or RPC error only under concurrency (check your log for a crash)",
         admits: |_, difference| matches!(difference, Difference::RpcError),
     },
     Tolerance {
         excuse: Some(Excuse::Abort),
-        reason: "an operation failed and changed nothing, as it may in a conflict",
+        reason: "an operation failed and changed nothing, which is a valid way to handle a conflict",
         admits: is_abort,
     },
     Tolerance {
         excuse: Some(Excuse::ConflictReply),
-        reason: "an operation was told of a conflict, and gave a reply of its own",
+        reason: "an operation detected a conflict, and returned a response that occurs in no serial run",
         admits: is_conflict_reply,
     },
     Tolerance {
         excuse: Some(Excuse::OtherRefusal),
-        reason: "an operation failed as in a serial run, but with another status",
+        reason: "an operation that is also refused in a serial run returned a different status",
         admits: |_, difference| matches!(difference, Difference::Refusal),
     },
     Tolerance {

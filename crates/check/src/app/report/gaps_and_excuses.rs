@@ -72,7 +72,7 @@ fn describe(gap: Gap, count: usize, subjects: Vec<String>, pairs: &[&PairResult<
         Gap::OverlappingJobs => format!("one worker ran two jobs at once, at `{first}`"),
         Gap::RequestLeftOut => format!("Locklab could not check {subjects}"),
         Gap::PairLeftOut => format!(
-            "the check ended before {}",
+            "the check did not reach {}",
             counted(count as u64, "pair of different requests", "pairs of different requests")
         ),
         Gap::BackgroundWork => {
@@ -90,18 +90,18 @@ fn describe(gap: Gap, count: usize, subjects: Vec<String>, pairs: &[&PairResult<
             "a schedule differs from every serial run in {subjects}, whose effect is not compared"
         ),
         Gap::LoggedError => format!(
-            "in a schedule, the {} printed a stack trace that no serial run has",
+            "in a schedule, the {} printed a stack trace that appears in no serial run",
             subjects.replace(", ", " and the ")
         ),
         Gap::WriteAfterResponse => format!(
-            "the response comes before the first write, `{first}`, so no retry follows if that fails"
+            "the response comes before the first write, `{first}`, so the client does not retry if that write fails"
         ),
         Gap::UnreliableBaseline => format!("the serial runs are not reliable: {first}"),
         Gap::UnexplainedRefusal => {
-            format!("a refusal that no serial run has may be a crash: {first}")
+            format!("a refusal that occurs only under concurrency may hide a crash: {first}")
         }
         Gap::AmbiguousRows => "too many new rows look alike to compare their ids".to_owned(),
-        Gap::LongReply => format!("the reply of {subjects} was too long to compare whole"),
+        Gap::LongReply => format!("the reply of {subjects} was too long to compare in full"),
         Gap::UnseenResponses => {
             "Locklab saw no response, so a 500 counts as a refusal (send requests to $APP_URL)"
                 .to_owned()
