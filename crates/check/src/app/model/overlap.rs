@@ -1,5 +1,8 @@
 //! Whether two accesses use the same rows or keys. The search, the selection of recorded pairs and
 //! the dependency graph all ask [`overlap`].
+//!
+//! Locklab sees statements and replies, but not which rows the database touches. So the answer is
+//! an estimate, and each caller decides how much certainty it needs.
 
 use std::collections::BTreeSet;
 
@@ -16,6 +19,7 @@ use crate::{
     engine::redis_command::KeyId,
 };
 
+/// How likely two accesses are to share a row or a key, from least to most likely.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Overlap {
     None,
@@ -24,6 +28,7 @@ pub(crate) enum Overlap {
     Unlikely,
     /// They use one table, perhaps with a common value.
     Possible,
+    /// The statements or their replies point to the same row or key.
     Certain,
 }
 
@@ -55,6 +60,13 @@ impl<'a> Access<'a> {
     }
 }
 
+/// Compares tables and values only. Different values do not rule out a common row, because they may
+/// belong to different columns. An empty set of values stands for any row.
+///
+/// ```text
+/// read:  SELECT … FROM users WHERE id = 7
+/// write: DELETE FROM users WHERE name = 'ann'    => Unlikely
+/// ```
 fn of_sets(one: &AccessSet, other: &AccessSet) -> Overlap {
     let mut overlap = Overlap::None;
     for (own, keys) in one.shared_resources(other) {
@@ -72,38 +84,65 @@ fn of_read(reader: &Step, write: &Step) -> Overlap {
     if own.kind == Kind::Redis || rival.kind == Kind::Redis {
         return of_keys(reader, write);
     }
+    // A copy reads its source, not its target, unless a row in the target makes it fail.
+    //   read:  INSERT INTO archive SELECT … FROM orders
+    //   write: INSERT INTO archive …                      => None
     if own.is_copy && own.target == rival.target && !reader.is_turned_down() {
         return Overlap::None;
     }
+    // A statement that checks and then writes is assumed to check what another execution of the
+    // same statement writes.
+    //   read:  CALL buy(1)
+    //   write: CALL buy(1)    => Certain
     if reader.has_hidden_check() && own.label() == rival.label() {
         return Overlap::Certain;
     }
     if !rival.target.as_ref().is_some_and(|table| own.tables.contains(table)) {
-        let is_key_check = reader.reply.conflict() == Some(Conflict::Constraint)
-            && of_sets(&own.footprint.reads, &rival.footprint.writes) != Overlap::None;
-        let is_opaque = own.footprint.is_unknown
-            && (own.tables.is_empty() || reader.has_hidden_check())
-            || rival.target.is_none();
-        return if is_key_check || is_opaque && rival.kind == Kind::Write {
-            Overlap::Possible
-        } else if own.footprint.is_unknown || rival.footprint.is_unknown {
-            Overlap::Unlikely
-        } else {
-            Overlap::None
-        };
+        return of_unnamed_table(reader, rival);
     }
+    // An update does not affect a read that uses none of the updated columns.
+    //   read:  SELECT name FROM products
+    //   write: UPDATE products SET stock = 4    => None
     let assignments = &rival.clauses.assignments;
     let is_update = !rival.is_insert() && !assignments.is_empty();
     if reader.is_read() && is_update && !assignments.iter().any(|it| own.facts.may_read(&it.column))
     {
         return Overlap::None;
     }
+    // A plain insert has no `WHERE` to compare. Its constraints check the values that it inserts.
+    //   read:  INSERT INTO users VALUES ('ann') -> duplicate key
+    //   write: INSERT INTO users VALUES ('ann')                     => Certain
     if own.is_insert() && !own.facts.has_select {
         let shares_value =
             own.clauses.values.iter().any(|value| rival.clauses.values.contains(value));
         return if shares_value { Overlap::Certain } else { Overlap::Possible };
     }
     of_rows(reader, write)
+}
+
+/// The overlap with a write whose table is unknown, or is not named by the reader.
+fn of_unnamed_table(reader: &Step, write: &Statement) -> Overlap {
+    let read = &reader.statement;
+    // A foreign key makes the database read a table that the statement does not name.
+    //   read:  INSERT INTO orders … -> foreign key violation
+    //   write: DELETE FROM products                             => Possible
+    let is_foreign_key_check = reader.reply.conflict() == Some(Conflict::Constraint)
+        && of_sets(&read.footprint.reads, &write.footprint.writes) != Overlap::None;
+    // A stored routine, on either side, may use any table.
+    //   read:  SELECT units_left(1)
+    //   write: UPDATE products SET stock = 4    => Possible
+    let hides_reads =
+        read.footprint.is_unknown && (read.tables.is_empty() || reader.has_hidden_check());
+    let is_opaque = hides_reads || write.target.is_none();
+
+    if is_foreign_key_check || is_opaque && write.kind == Kind::Write {
+        Overlap::Possible
+    } else if read.footprint.is_unknown || write.footprint.is_unknown {
+        // A trigger or a cascade could still connect the two tables.
+        Overlap::Unlikely
+    } else {
+        Overlap::None
+    }
 }
 
 /// Whether `later` changes a value that `earlier` has written.
@@ -114,20 +153,13 @@ fn of_writes(earlier: &Step, later: &Step) -> Overlap {
     }
     match one.kind {
         Kind::Redis => return of_keys(earlier, later),
-        Kind::Call => {
-            let path = |statement: &Statement| statement.text.split(' ').nth(2).map(str::to_owned);
-            let is_update = ["PUT ", "PATCH ", "DELETE "]
-                .iter()
-                .any(|method| other.call_name().is_some_and(|name| name.starts_with(method)));
-            return if is_update && path(one) == path(other) {
-                Overlap::Certain
-            } else {
-                Overlap::None
-            };
-        }
+        Kind::Call => return of_calls(one, other),
         _ => {}
     }
     let [own, rival] = [one, other].map(|statement| &statement.clauses);
+    // Updates of different columns both survive, even in one row.
+    //   earlier: UPDATE users SET name = 'ann'
+    //   later:   UPDATE users SET age = 30        => None
     let have_other_columns = !one.is_insert()
         && !own.assignments.is_empty()
         && !rival.assignments.is_empty()
@@ -137,14 +169,39 @@ fn of_writes(earlier: &Step, later: &Step) -> Overlap {
     } else if !other.is_insert() {
         of_rows(later, earlier)
     } else if rival.assignments.is_empty() {
+        // A plain insert adds a row, and overwrites nothing.
         Overlap::None
     } else if own.values.first() == rival.values.first() {
+        // An upsert overwrites the row with its key, which is usually its first value.
+        //   earlier: INSERT INTO totals VALUES (7, 1)
+        //   later:   INSERT INTO totals VALUES (7, 2) ON CONFLICT … DO UPDATE …    => Certain
         Overlap::Certain
     } else {
         Overlap::Possible
     }
 }
 
+/// An outside call overwrites an earlier one if it updates the same resource. A `POST` is assumed
+/// to create a new resource.
+///
+/// ```text
+/// earlier: PUT /contacts/7
+/// later:   DELETE /contacts/7    => Certain
+/// ```
+fn of_calls(earlier: &Statement, later: &Statement) -> Overlap {
+    let path = |statement: &Statement| statement.text.split(' ').nth(2).map(str::to_owned);
+    let is_update = ["PUT ", "PATCH ", "DELETE "]
+        .iter()
+        .any(|method| later.call_name().is_some_and(|name| name.starts_with(method)));
+    if is_update && path(earlier) == path(later) { Overlap::Certain } else { Overlap::None }
+}
+
+/// Redis commands name their keys, except that `KEYS` and `SCAN` may return any key.
+///
+/// ```text
+/// one:   SCAN 0
+/// other: SET seat:7 ann    => Possible
+/// ```
 fn of_keys(one: &Step, other: &Step) -> Overlap {
     let keys = |step: &Step| -> BTreeSet<KeyId> {
         step.statement.keys.iter().map(|key| (step.database, key.clone())).collect()
@@ -159,24 +216,56 @@ fn of_keys(one: &Step, other: &Step) -> Overlap {
 
 /// Whether the `WHERE` of `selector` covers the row that `write` changes in the same table.
 fn of_rows(selector: &Step, write: &Step) -> Overlap {
+    if selector.statement.clauses.equalities.is_empty() {
+        // Without any condition, a statement covers every row. A range or a join may not.
+        //   selector: SELECT count(*) FROM seats
+        //   write:    DELETE FROM seats WHERE id = 7    => Certain
+        if has_simple_filter(&selector.statement) { Overlap::Certain } else { Overlap::Possible }
+    } else if write.statement.is_insert() {
+        of_new_row(selector, &write.statement)
+    } else {
+        of_existing_row(selector, write)
+    }
+}
+
+/// Whether a statement has no join, and no condition other than `column = value`.
+fn has_simple_filter(statement: &Statement) -> bool {
+    statement.tables.len() == 1 && !statement.clauses.has_other_filter
+}
+
+/// An inserted row is covered if it has every value that the selector looks for.
+///
+/// ```text
+/// selector: SELECT … FROM users WHERE name = 'ann'
+/// insert:   INSERT INTO users (name) VALUES ('ann')    => Certain
+/// ```
+fn of_new_row(selector: &Step, insert: &Statement) -> Overlap {
+    let sought = &selector.statement.clauses.equal_values;
+    let is_inserted = |value: &String| insert.clauses.values.contains(value);
+    if sought.iter().all(is_inserted) {
+        return Overlap::Certain;
+    }
+    // A value that the insert does not list may still be a default or a generated id. So the new
+    // row is ruled out only if the selector has found a row by unrelated values.
+    //   selector: SELECT … FROM users WHERE id = 7 -> 1 row
+    //   insert:   INSERT INTO users (name) VALUES ('ann')      => None
+    let has_found_other_row = !sought.iter().any(is_inserted)
+        && has_simple_filter(&selector.statement)
+        && !selector.reply.is_empty()
+        && selector.statement.facts.aggregates.is_empty();
+    if has_found_other_row { Overlap::None } else { Overlap::Possible }
+}
+
+/// An updated or deleted row is covered if the write finds it by a value that the selector has
+/// looked for, or has returned.
+///
+/// ```text
+/// selector: SELECT id FROM users WHERE name = 'ann' -> 7
+/// write:    DELETE FROM users WHERE id = 7                  => Certain
+/// ```
+fn of_existing_row(selector: &Step, write: &Step) -> Overlap {
     let [own, rival] = [selector, write].map(|step| &step.statement.clauses);
-    let is_exact = selector.statement.tables.len() == 1 && !own.has_other_filter;
-    if own.equalities.is_empty() {
-        return if is_exact { Overlap::Certain } else { Overlap::Possible };
-    }
-    if write.statement.is_insert() {
-        // The other columns may have their default, or a generated id.
-        return match own.equal_values.iter().filter(|value| rival.values.contains(value)).count() {
-            count if count == own.equal_values.len() => Overlap::Certain,
-            0 if is_exact
-                && !selector.reply.is_empty()
-                && selector.statement.facts.aggregates.is_empty() =>
-            {
-                Overlap::None
-            }
-            _ => Overlap::Possible,
-        };
-    }
+    // A write that filters by no value is assumed to change every row.
     let mut overlap =
         if rival.filter_values.is_empty() { Overlap::Certain } else { Overlap::Possible };
     for (column, value) in rival.conditions() {
@@ -189,6 +278,10 @@ fn of_rows(selector: &Step, write: &Step) -> Overlap {
             && !rival.assigns(column)
             && !own.assigns(column)
         {
+            // Different values in one column mean different rows, unless a statement changes that
+            // column. In a join, the column may belong to another table.
+            //   selector: SELECT … FROM users WHERE id = 7
+            //   write:    DELETE FROM users WHERE id = 8      => None
             return Overlap::None;
         }
     }
@@ -206,13 +299,14 @@ fn returns(step: &Step, column: &str, value: &str) -> bool {
 
 /// Whether swapping the two can change a result, however unlikely that is.
 pub(crate) fn conflict(one: &Footprint, other: &Footprint) -> bool {
-    let sets =
-        [(&one.writes, &other.writes), (&one.reads, &other.writes), (&other.reads, &one.writes)];
+    let overlaps = |used: &AccessSet, written: &AccessSet| {
+        overlap(Access::Set(used), Access::Set(written)) != Overlap::None
+    };
     one.is_unknown
         || other.is_unknown
-        || sets.iter().any(|(used, written)| {
-            overlap(Access::Set(used), Access::Set(written)) != Overlap::None
-        })
+        || overlaps(&one.writes, &other.writes)
+        || overlaps(&one.reads, &other.writes)
+        || overlaps(&other.reads, &one.writes)
 }
 
 #[cfg(test)]
