@@ -37,7 +37,7 @@ pub(super) fn of(
         .find(|first| operations.starting_with(*first) == harm.nearest)?;
     let plan = operations.starting_with(nearest.other());
     let reference = baseline.references.all.iter().find(|reference| reference.plan == plan)?;
-    let differences = reference.pattern.differences(run.outcome.sample(), false);
+    let differences = reference.pattern.data_differences(run.outcome.sample());
 
     if *reference.succeeded() == harm.serial_successes
         && leading.is_none_or(|own| differences.iter().any(|other| says_the_same(own, other)))

@@ -77,11 +77,11 @@ pub(super) fn list(run: &Run, reference: &Reference, baseline: &Baseline<'_>) ->
 /// Replies are compared under the renaming of the rows, and so only if the rows match.
 fn in_records(outcome: &Outcome, Reference { pattern, .. }: &Reference) -> Vec<Difference> {
     let sample = outcome.sample();
-    if pattern.matches(sample, true) {
+    if pattern.matches_with_replies(sample) {
         return Vec::new();
     }
-    if pattern.matches(sample, false) {
-        let diffs = pattern.differences(sample, true);
+    if pattern.matches_data(sample) {
+        let diffs = pattern.reply_differences(sample);
         if diffs.is_empty() {
             return vec![Difference::ReplyRenaming];
         }
@@ -90,7 +90,7 @@ fn in_records(outcome: &Outcome, Reference { pattern, .. }: &Reference) -> Vec<D
             diffs.into_iter().filter(|diff| matches!(diff.kind, DiffKind::Changed { .. }));
         return changed.map(Difference::Reply).collect();
     }
-    match pattern.differences(sample, false) {
+    match pattern.data_differences(sample) {
         diffs if diffs.is_empty() => vec![Difference::Renaming],
         diffs => diffs.into_iter().map(Difference::Data).collect(),
     }
@@ -172,8 +172,8 @@ fn in_messages(outcome: &Outcome, reference: &Reference) -> Vec<Difference> {
         samples.retain(has_as_many);
     }
     let pattern = Pattern::learn(&samples).or_else(|| Pattern::learn(&samples[..1]));
-    let pattern = pattern.filter(|it| !it.matches(outcome.message_sample(), true));
-    let diffs = pattern.iter().flat_map(|it| it.differences(outcome.message_sample(), false));
+    let pattern = pattern.filter(|it| !it.matches_with_replies(outcome.message_sample()));
+    let diffs = pattern.iter().flat_map(|it| it.data_differences(outcome.message_sample()));
     diffs.map(|diff| Difference::Message(diff.name)).collect()
 }
 

@@ -68,7 +68,7 @@ fn beside_other_orders(harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> Vec<H
 
     let keys = || harm.differences.iter().filter(|it| it.source == Source::Redis).cloned();
     let beside = |order: &Reference| {
-        let rows = order.pattern.differences(run.outcome.sample(), false);
+        let rows = order.pattern.data_differences(run.outcome.sample());
         (!rows.is_empty()).then(|| Harm::new(Verdict::Race, keys().chain(rows).collect(), order))
     };
     let others =
@@ -105,12 +105,12 @@ fn without_refusals(run: &Run, baseline: &Baseline<'_>) -> Vec<Harm> {
 
     let sample = run.outcome.sample();
     let orders = || baseline.references.all.iter().filter(|order| order.is_complete());
-    match orders().find(|order| order.pattern.matches(sample, false)) {
+    match orders().find(|order| order.pattern.matches_data(sample)) {
         // With the right data, it was only a warning, which must not cover a crash.
         Some(_) if !run.outcome.errors.is_empty() => Vec::new(),
         Some(order) => vec![Harm::new(Verdict::Reply, Vec::new(), order)],
         None => orders()
-            .map(|order| Harm::new(Verdict::Race, order.pattern.differences(sample, false), order))
+            .map(|order| Harm::new(Verdict::Race, order.pattern.data_differences(sample), order))
             .collect(),
     }
 }

@@ -258,7 +258,7 @@ fn is_double_delete(Comparison { run, reference, .. }: &Comparison<'_>) -> bool 
         && Role::OPERATIONS.into_iter().all(grants_nothing)
         && run.steps.iter().any(finds_row_gone)
         && writes.all(|step| step.statement.facts.verb == Verb::Delete)
-        && reference.pattern.matches(run.outcome.sample(), false)
+        && reference.pattern.matches_data(run.outcome.sample())
 }
 
 /// After a fault, no code can prevent both the loss and the repetition of such a call.

@@ -109,7 +109,7 @@ impl References {
         // A report would otherwise take a generated id of the nearest order for a difference.
         if self.peers(outcome).next().is_none() {
             let nearest = self.nearest(outcome);
-            let diffs = nearest.pattern.differences(outcome.sample(), false);
+            let diffs = nearest.pattern.data_differences(outcome.sample());
             let may_be_id = self.has_unrepeated_outcome(&nearest.plan)
                 && diffs.iter().any(RecordDiff::is_in_key);
             plans.extend(may_be_id.then(|| nearest.plan.clone()));
@@ -130,7 +130,7 @@ impl References {
 
     /// The references whose rows and calls an outcome has too.
     pub(crate) fn matching<'a>(&'a self, outcome: &'a Outcome) -> Vec<&'a Reference> {
-        self.peers(outcome).filter(|it| it.pattern.matches(outcome.sample(), false)).collect()
+        self.peers(outcome).filter(|it| it.pattern.matches_data(outcome.sample())).collect()
     }
 
     /// The references that update the seeded rows as an outcome does, whatever rows they add.
@@ -146,7 +146,7 @@ impl References {
     pub(super) fn nearest(&self, outcome: &Outcome) -> &Reference {
         let has_same_successes = |it: &Reference| *it.succeeded() == outcome.succeeded;
         let distance = |reference: &&Reference| {
-            let diffs = reference.pattern.differences(outcome.sample(), false);
+            let diffs = reference.pattern.data_differences(outcome.sample());
             let weight: usize = diffs.iter().map(RecordDiff::weight).sum();
             (!has_same_successes(reference), reference.samples.len() < 2, weight)
         };

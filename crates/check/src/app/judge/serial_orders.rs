@@ -38,8 +38,8 @@ pub(crate) fn order_dependence(references: &References) -> Option<Harm> {
     };
 
     let sample: Sample<'_> = run.sample();
-    let mut differences = one.pattern.differences(sample, false);
+    let mut differences = one.pattern.data_differences(sample);
     differences.retain(is_seeded);
-    let differs = !differences.is_empty() && !one.pattern.matches(sample, false);
+    let differs = !differences.is_empty() && !one.pattern.matches_data(sample);
     differs.then(|| Harm::new(Verdict::Order, differences, one))
 }

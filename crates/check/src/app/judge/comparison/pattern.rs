@@ -1,4 +1,12 @@
 //! The outcome of one serial order, learned from several runs, and the search for a renaming.
+//!
+//! Generated values, such as ids, differ in every run. A run matches a pattern if its generated
+//! values can be renamed one to one, so that a row that refers to the wrong parent is still noticed.
+//!
+//! ```text
+//! pattern: orders(id=X, user=ann), orders(id=Y, user=bob), payments(order=X)
+//! run:     orders(id=8, user=ann), orders(id=7, user=bob), payments(order=8)    => X=8, Y=7
+//! ```
 
 mod explanation;
 
@@ -31,7 +39,49 @@ pub(crate) struct Sample<'a> {
 }
 
 /// Only records with the same source, name, effect and columns can match.
-type Group<'a> = (Source, &'a str, Effect, Vec<&'a String>);
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Group<'a> {
+    source: Source,
+    name: &'a str,
+    effect: Effect,
+    columns: Vec<&'a String>,
+}
+
+/// Which records are compared.
+#[derive(Clone, Copy)]
+enum Scope {
+    /// Rows, keys and calls.
+    Data,
+    Replies,
+    All,
+}
+
+impl Scope {
+    fn includes(self, source: Source) -> bool {
+        match self {
+            Self::Data => source != Source::Reply,
+            Self::Replies => source == Source::Reply,
+            Self::All => true,
+        }
+    }
+}
+
+/// How generated values are compared.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Ids {
+    /// One renaming must fit all records.
+    OneToOne,
+    /// Each value only needs the right form.
+    Any,
+}
+
+#[derive(PartialEq, Eq)]
+enum SearchResult {
+    Matched,
+    NoMatch,
+    /// The search exceeded [`BACKTRACKS_MAX`].
+    GaveUp,
+}
 
 /// What the runs have in common in one record.
 #[derive(Debug, Clone)]
@@ -40,6 +90,13 @@ struct Item {
     shape: Shape,
     /// From the latest run.
     sample: Record,
+}
+
+/// One column of an [`Item`].
+struct ItemCell<'a> {
+    record: &'a Record,
+    column: &'a String,
+    shape: &'a Shape,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -90,9 +147,15 @@ pub(crate) struct LooseCell<'a> {
 }
 
 impl Pattern {
+    /// Learns which values are constant and which are generated, from runs of one serial order.
     /// `None` if the runs changed different numbers of rows, or different columns.
+    ///
+    /// ```text
+    /// run 1: orders(id=7, total=30)
+    /// run 2: orders(id=8, total=30)    => orders(id=X, total=30)
+    /// ```
     pub(crate) fn learn(samples: &[Sample<'_>]) -> Option<Self> {
-        // Only in the order of their runs do the ids of a sequence grow.
+        // Out of order, the ids of a sequence would seem to go backwards, and so look random.
         let mut samples = samples.to_vec();
         samples.sort_by(|one, other| one.clock.start.total_cmp(&other.clock.start));
         let optional_columns = OptionalColumns::learn(samples.iter().map(|sample| sample.records));
@@ -123,37 +186,48 @@ impl Pattern {
         Some(Self { items, variables, optional_columns })
     }
 
-    /// Whether a one-to-one renaming makes the rows and calls equal, and perhaps the replies.
-    pub(crate) fn matches(&self, run: Sample<'_>, with_replies: bool) -> bool {
-        let assign = |renames| self.assign(run, with_replies, renames);
-        assign(true).or_else(|| assign(false)).unwrap_or(false)
+    /// Whether a renaming makes the rows, keys and calls equal.
+    pub(crate) fn matches_data(&self, run: Sample<'_>) -> bool {
+        self.matches(run, Scope::Data)
+    }
+
+    /// Whether a single renaming makes both the data and the replies equal.
+    pub(crate) fn matches_with_replies(&self, run: Sample<'_>) -> bool {
+        self.matches(run, Scope::All)
+    }
+
+    fn matches(&self, run: Sample<'_>, scope: Scope) -> bool {
+        match self.search(run, scope, Ids::OneToOne) {
+            SearchResult::Matched => true,
+            SearchResult::NoMatch => false,
+            // Giving up is no evidence of a race, so compare everything except the renaming.
+            SearchResult::GaveUp => self.search(run, scope, Ids::Any) == SearchResult::Matched,
+        }
     }
 
     /// Whether the search for a renaming gives up, so that any generated values match.
     pub(crate) fn is_ambiguous(&self, run: Sample<'_>) -> bool {
-        self.assign(run, false, true).is_none()
+        self.search(run, Scope::Data, Ids::OneToOne) == SearchResult::GaveUp
     }
 
-    /// `None` if the search takes too long.
-    fn assign(&self, run: Sample<'_>, with_replies: bool, renames: bool) -> Option<bool> {
-        let is_compared = |record: &&Record| with_replies || record.source != Source::Reply;
-        let items: Vec<&Item> = self.items.iter().filter(|it| is_compared(&&it.sample)).collect();
+    fn search(&self, run: Sample<'_>, scope: Scope, ids: Ids) -> SearchResult {
+        let items = Vec::from_iter(self.items.iter().filter(|it| scope.includes(it.sample.source)));
         let records = self.optional_columns.apply(run.records);
-        let Some(candidates) = candidates(&items, records.iter().filter(is_compared)) else {
-            return Some(false);
-        };
-        assign(&items, &candidates, &mut self.matcher(run.clock, renames))
+        let compared = records.iter().filter(|record| scope.includes(record.source));
+        let Some(candidates) = candidates(&items, compared) else { return SearchResult::NoMatch };
+        assign(&items, &candidates, &mut self.matcher(run.clock, ids))
     }
 
     /// Whether some reply of the serial runs has the form of this one.
     pub(crate) fn knows_reply(&self, reply: &Record, clock: Clock) -> bool {
-        let mut matcher = self.matcher(clock, false);
+        let mut matcher = self.matcher(clock, Ids::Any);
         let mut replies = self.items.iter().filter(|it| it.sample.source == Source::Reply);
         replies.any(|item| matcher.matches(&item.shape, &reply.fields))
     }
 
-    fn matcher(&self, clock: Clock, renames: bool) -> Matcher<'_> {
-        Matcher { clock, variables: &self.variables, renaming: renames.then(Renaming::default) }
+    fn matcher(&self, clock: Clock, ids: Ids) -> Matcher<'_> {
+        let renaming = (ids == Ids::OneToOne).then(Renaming::default);
+        Matcher { clock, variables: &self.variables, renaming }
     }
 
     /// Whether chance decides which rows an operation writes.
@@ -166,26 +240,25 @@ impl Pattern {
         self.items.iter().any(|it| it.sample.source != Source::Reply && it.shape.has_time())
     }
 
-    fn cells(&self) -> impl Iterator<Item = (&Record, &String, &Shape)> {
+    fn stored_cells(&self) -> impl Iterator<Item = ItemCell<'_>> {
         let tables = self
             .items
             .iter()
             .filter(|it| matches!(it.sample.source, Source::Table | Source::Redis));
-        tables.flat_map(|it| it.columns().map(|(name, shape)| (&it.sample, name, shape)))
+        tables.flat_map(Item::cells)
     }
 
     /// The columns with generated values or times, as `table.column`.
     pub(crate) fn generated(&self) -> impl Iterator<Item = String> {
-        let cells =
-            self.cells().filter(|(.., it)| it.variety() > 0 && it.is_compared(&self.variables));
-        cells.map(|(record, column, _)| format!("{}.{column}", record.name))
+        let cells = self
+            .stored_cells()
+            .filter(|cell| cell.shape.variety() > 0 && cell.shape.is_compared(&self.variables));
+        cells.map(|ItemCell { record, column, .. }| format!("{}.{column}", record.name))
     }
 
     pub(crate) fn loose_cells(&self) -> impl Iterator<Item = LooseCell<'_>> {
         let effects = self.items.iter().filter(|item| item.sample.source != Source::Reply);
-        let cells = effects
-            .flat_map(|item| item.columns().map(|(name, shape)| (&item.sample, name, shape)));
-        cells.filter_map(|(record, column, shape)| {
+        effects.flat_map(Item::cells).filter_map(|ItemCell { record, column, shape }| {
             // A key that looks like a time is not renamed, so what refers to it is not checked.
             let is_key = record.key.contains(column);
             let is_loose = if is_key { shape.has_time() } else { shape.is_loose(&self.variables) };
@@ -195,8 +268,8 @@ impl Pattern {
     }
 
     pub(crate) fn uncompared(&self) -> impl Iterator<Item = Uncompared> {
-        let cells = self.cells().filter(|(.., shape)| !shape.is_compared(&self.variables));
-        cells.map(|(record, column, _)| {
+        let cells = self.stored_cells().filter(|cell| !cell.shape.is_compared(&self.variables));
+        cells.map(|ItemCell { record, column, .. }| {
             let key = record.key.iter().map(|it| format!("{it}={}", text(&record.fields[it])));
             let row =
                 (!record.seeded[column].is_null()).then(|| key.collect::<Vec<_>>().join(", "));
@@ -208,7 +281,9 @@ impl Pattern {
 impl Item {
     fn learn(records: &[&Record], clocks: &[Clock], variables: &mut Variables) -> Self {
         let sample = records[records.len() - 1].clone();
-        // Two actors must not get the same id, so their replies are one place.
+        // All replies count as one table, so that an id that both actors receive is noticed.
+        //   pattern: A -> {"id": X}, B -> {"id": Y}
+        //   run:     A -> {"id": 7}, B -> {"id": 7}    => no match
         let table = if sample.source == Source::Reply { "" } else { &sample.name };
         let column = |(name, _): (&String, _)| {
             let values: Vec<&Value> = records.iter().map(|it| &it.fields[name]).collect();
@@ -216,6 +291,10 @@ impl Item {
             (name.clone(), learner.learn(&values, &format!("{table}.{name}")))
         };
         Self { shape: Shape::Object(sample.fields().map(column).collect()), sample }
+    }
+
+    fn cells(&self) -> impl Iterator<Item = ItemCell<'_>> {
+        self.columns().map(|(column, shape)| ItemCell { record: &self.sample, column, shape })
     }
 
     fn columns(&self) -> impl Iterator<Item = (&String, &Shape)> {
@@ -229,13 +308,15 @@ impl Item {
 }
 
 fn group(record: &Record) -> Group<'_> {
-    (record.source, &record.name, record.effect, record.fields().map(|(name, _)| name).collect())
+    let columns = record.fields().map(|(name, _)| name).collect();
+    Group { source: record.source, name: &record.name, effect: record.effect, columns }
 }
 
 /// Each group in the order of its keys, which is usually the order of creation.
 fn groups<'a>(records: impl Iterator<Item = &'a Record>) -> BTreeMap<Group<'a>, Vec<&'a Record>> {
     let mut groups: BTreeMap<Group<'_>, Vec<&Record>> = BTreeMap::new();
     records.for_each(|record| groups.entry(group(record)).or_default().push(record));
+    // Shorter values come first, so that 9 sorts before 10.
     let natural = |value: &Value| {
         let text = text(value);
         (text.len(), text)
@@ -248,7 +329,13 @@ fn groups<'a>(records: impl Iterator<Item = &'a Record>) -> BTreeMap<Group<'a>, 
     groups
 }
 
-/// Sorts one group's records of each run so that the corresponding ones have the same index.
+/// Sorts one group's records of each run so that corresponding records have the same index. Random
+/// keys sort differently in each run, so the columns whose values recur in every run decide first.
+///
+/// ```text
+/// run 1: (id=3f, user=ann), (id=c2, user=bob)
+/// run 2: (id=1a, user=bob), (id=e9, user=ann)    => sorted by user
+/// ```
 fn aligned(mut lists: Vec<Vec<&Record>>) -> Vec<Vec<&Record>> {
     let values = |list: &[&Record], name: &str| {
         let mut values: Vec<String> = list.iter().map(|it| text(&it.fields[name])).collect();
@@ -271,11 +358,33 @@ fn aligned(mut lists: Vec<Vec<&Record>>) -> Vec<Vec<&Record>> {
     lists
 }
 
-/// Records that agree with some items in every column that all items of their group have literally.
+/// The records of a run, in buckets by their group and its constant columns. An item can only match
+/// a record in its own bucket, which keeps the search small.
+///
+/// ```text
+/// items:   (id=X, user=ann), (id=Y, user=ann) | (id=Z, user=bob)
+/// records: (id=7, user=ann), (id=9, user=ann) | (id=8, user=bob)
+/// ```
 struct Candidates<'a> {
     buckets: Vec<Vec<&'a Record>>,
-    /// For each item, its bucket and the index at which its record probably is.
-    of_item: Vec<(usize, usize)>,
+    /// One entry for each item, in the order of the items.
+    of_item: Vec<FirstGuess>,
+}
+
+/// Where an item's record probably is. The search starts there, and wraps around in the bucket.
+#[derive(Clone, Copy)]
+struct FirstGuess {
+    bucket: usize,
+    /// An index into that bucket. No two items start at the same record.
+    start: usize,
+}
+
+/// The record that the search has given to an item.
+struct Choice {
+    /// The distance from [`FirstGuess::start`]. All smaller offsets have been tried.
+    offset: usize,
+    /// The state of the renaming before this choice, for [`Matcher::undo`].
+    mark: usize,
 }
 
 /// `None` if some bucket has more items than records, or fewer.
@@ -301,7 +410,7 @@ fn candidates<'a>(
     for item in items {
         let bucket = *names.entry(bucket_name(&item.sample)?).or_insert(sizes.len());
         sizes.resize(sizes.len().max(bucket + 1), 0);
-        of_item.push((bucket, sizes[bucket]));
+        of_item.push(FirstGuess { bucket, start: sizes[bucket] });
         sizes[bucket] += 1;
     }
 
@@ -312,16 +421,21 @@ fn candidates<'a>(
     buckets.iter().map(Vec::len).eq(sizes).then_some(Candidates { buckets, of_item })
 }
 
-/// Gives each item a record of its own, by backtracking. `None` if that takes too long.
-fn assign(items: &[&Item], candidates: &Candidates<'_>, matcher: &mut Matcher<'_>) -> Option<bool> {
+/// Gives each item a record of its own. It backtracks, because a record that fits one item may bind
+/// a variable to a value that a later item contradicts.
+///
+/// ```text
+/// items:   orders(id=X), orders(id=Y), payments(order=X)
+/// records: orders(id=7), orders(id=8), payments(order=8)    => X=7 fails, X=8 matches
+/// ```
+fn assign(items: &[&Item], candidates: &Candidates<'_>, matcher: &mut Matcher<'_>) -> SearchResult {
     let mut is_used: Vec<Vec<bool>> =
         candidates.buckets.iter().map(|it| vec![false; it.len()]).collect();
-    // For each assigned item: how many records it has tried, and the mark before the last one.
-    let mut assigned: Vec<(usize, usize)> = Vec::new();
+    let mut assigned: Vec<Choice> = Vec::new();
     let mut tried = 0;
     let mut backtracks = 0;
     while let Some(item) = items.get(assigned.len()) {
-        let (bucket, start) = candidates.of_item[assigned.len()];
+        let FirstGuess { bucket, start } = candidates.of_item[assigned.len()];
         let records = &candidates.buckets[bucket];
         let mark = matcher.mark();
         let found = (tried..records.len()).find(|offset| {
@@ -330,20 +444,20 @@ fn assign(items: &[&Item], candidates: &Candidates<'_>, matcher: &mut Matcher<'_
         });
         if let Some(offset) = found {
             is_used[bucket][(start + offset) % records.len()] = true;
-            assigned.push((offset, mark));
+            assigned.push(Choice { offset, mark });
             tried = 0;
             continue;
         }
-        let Some((offset, mark)) = assigned.pop() else { return Some(false) };
+        let Some(Choice { offset, mark }) = assigned.pop() else { return SearchResult::NoMatch };
         backtracks += 1;
         if backtracks > BACKTRACKS_MAX {
-            return None;
+            return SearchResult::GaveUp;
         }
-        let (bucket, start) = candidates.of_item[assigned.len()];
+        let FirstGuess { bucket, start } = candidates.of_item[assigned.len()];
         let size = is_used[bucket].len();
         is_used[bucket][(start + offset) % size] = false;
         matcher.undo(mark);
         tried = offset + 1;
     }
-    Some(true)
+    SearchResult::Matched
 }

@@ -53,10 +53,10 @@ fn differences(serial: [&[&str]; 2], run: &[&str]) -> Vec<String> {
     let pattern = learn(serial).unwrap();
     let records = records_without(run, &[]);
     let run = sample(&records, 2);
-    if pattern.matches(run, false) {
+    if pattern.matches_data(run) {
         return Vec::new();
     }
-    let differences = pattern.differences(run, false);
+    let differences = pattern.data_differences(run);
     assert!(!differences.is_empty(), "a mismatch has no explanation");
     let words = differences.into_iter().flat_map(|it| match it.kind {
         DiffKind::Changed { cells } => {

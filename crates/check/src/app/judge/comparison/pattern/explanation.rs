@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::{Item, Pattern, Sample, group, groups};
+use super::{Ids, Item, Pattern, Sample, Scope, group, groups};
 use crate::app::judge::comparison::{
     key_records,
     record::{Effect, Record, Source, text},
@@ -16,17 +16,27 @@ const RECORDS_MAX: usize = 200;
 const CANDIDATES_MAX: usize = 300;
 
 impl Pattern {
-    /// The differences in the rows and calls, or else in the replies.
-    pub(crate) fn differences(&self, run: Sample<'_>, in_replies: bool) -> Vec<RecordDiff> {
+    /// The differences in the rows, keys and calls.
+    pub(crate) fn data_differences(&self, run: Sample<'_>) -> Vec<RecordDiff> {
+        self.differences(run, Scope::Data)
+    }
+
+    pub(crate) fn reply_differences(&self, run: Sample<'_>) -> Vec<RecordDiff> {
+        self.differences(run, Scope::Replies)
+    }
+
+    fn differences(&self, run: Sample<'_>, scope: Scope) -> Vec<RecordDiff> {
         let records = self.optional_columns.apply(run.records);
         let run = Sample { records: &records, ..run };
-        // A wrong reference is looked for only if all else is equal, because it would add noise.
-        let explain = |renames| {
-            let mut differences = self.explain(run, &mut self.matcher(run.clock, renames));
-            differences.retain(|it| (it.source == Source::Reply) == in_replies);
+        // An id that refers to the wrong row is reported only if all else is equal, to avoid noise.
+        let explain = |ids| {
+            let mut differences = self.explain(run, &mut self.matcher(run.clock, ids));
+            differences.retain(|it| scope.includes(it.source));
             differences
         };
-        Some(explain(false)).filter(|it| !it.is_empty()).unwrap_or_else(|| explain(true))
+        Some(explain(Ids::Any))
+            .filter(|it| !it.is_empty())
+            .unwrap_or_else(|| explain(Ids::OneToOne))
     }
 
     fn explain(&self, run: Sample<'_>, matcher: &mut Matcher<'_>) -> Vec<RecordDiff> {
