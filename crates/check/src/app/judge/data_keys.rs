@@ -6,7 +6,7 @@ use crate::{
     app::{
         judge::{
             baseline::Baseline,
-            cache_fill::{self, KeyUse},
+            cache_fill::{self, KeyUse, LaterWork},
             comparison::{
                 key_records,
                 record::{self, Effect},
@@ -62,7 +62,7 @@ pub(crate) fn fills(run: &Run, role: Role, key: &[u8]) -> bool {
     steps.any(uses_key)
         && steps.any(is_source)
         && steps.any(|step| uses_key(step) && step.statement.may_change())
-        && cache_fill::classify(run, role, key, false) != KeyUse::Other
+        && cache_fill::classify(run, role, key, LaterWork::Absent) != KeyUse::Other
 }
 
 /// A write after a miss only fills a cache.

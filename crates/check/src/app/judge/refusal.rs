@@ -14,7 +14,7 @@ use std::{
 
 use crate::app::{
     judge::{
-        cache_fill::{self, KeyUse},
+        cache_fill::{self, KeyUse, LaterWork},
         writes,
     },
     model::{
@@ -126,8 +126,11 @@ pub(super) fn key_uses<'a>(
     let work = work(run, role, ignored);
     let keys = BTreeSet::from_iter(work.iter().flat_map(|step| &step.statement.keys));
     let classify = |key: &'a Vec<u8>| {
-        let has_later_work = work.last().is_some_and(|last| !last.statement.keys.contains(key));
-        (key, cache_fill::classify(run, role, key, has_later_work))
+        let later_work = match work.last() {
+            Some(last) if !last.statement.keys.contains(key) => LaterWork::Present,
+            _ => LaterWork::Absent,
+        };
+        (key, cache_fill::classify(run, role, key, later_work))
     };
     keys.into_iter().map(classify).collect()
 }
