@@ -78,7 +78,7 @@ impl Assessment<'_> {
         let held = (0..self.holder_steps)
             .filter(|step| keys.iter().any(|key| is_held(serial.before(*step, *key))));
         let mut writes =
-            Vec::from_iter(held.filter(|it| self.is_write(serial.run, serial.step(*it))));
+            Vec::from_iter(held.filter(|it| self.is_work_or_commit(serial.run, serial.step(*it))));
         let last = writes.last().copied();
         writes.retain(|step| serial.pause(*step).occurrence < ROUNDS_MAX || Some(*step) == last);
         writes

@@ -1,5 +1,10 @@
 //! Judges a run in which a lock has expired. The usual judge would accuse safe code: a stale holder
 //! may rightly fail, and a library may raise on release, after the commit.
+//!
+//! ```text
+//! holder: SET lock NX, GET stock -> 1, (lock expires)                           SET stock 0
+//! rival:                               SET lock NX, GET stock -> 1, SET stock 0
+//! ```
 
 use std::collections::BTreeSet;
 
@@ -23,11 +28,21 @@ use crate::app::{
 /// The worst way in which the data of a run matches no serial order.
 pub(crate) fn data_harm(baseline: &Baseline<'_>, run: &Run) -> Option<Harm> {
     let mut harms = suspects::harms(baseline, run).into_iter();
-    harms.find(|harm| harm.verdict <= Verdict::Leftover || harm.verdict == Verdict::Cache)
+    harms.find(|harm| {
+        matches!(
+            harm.verdict,
+            Verdict::Race
+                | Verdict::Invariant
+                | Verdict::LeaseExpired
+                | Verdict::Leftover
+                | Verdict::Cache
+        )
+    })
 }
 
 impl Assessment<'_> {
-    /// The double work after another client has acquired the lock.
+    /// Like [`Self::double_work`], but only if a lock was acquired after the pause began.
+    /// Otherwise, no client has taken over from the holder.
     pub(super) fn stale_work(
         &self,
         trace: KeyTrace<'_>,
@@ -42,8 +57,9 @@ impl Assessment<'_> {
         }
     }
 
-    /// A fault: the holder wrote after its pause, both did their work, and no serial order has that
-    /// data. An outside call and a violated invariant also count if the holder was then refused.
+    /// Proves that the lock failed to protect the data: the holder wrote after its pause, both
+    /// actors did their work, and no serial order has that outcome. `run` comes from
+    /// [`Self::credited`].
     pub(super) fn double_work(
         &self,
         trace: KeyTrace<'_>,
@@ -54,26 +70,38 @@ impl Assessment<'_> {
         if stale.is_empty() && trace.run.outcome.violation.is_none() {
             return Ok(None);
         }
+        // A wrong key that may be a cache proves no double work. `leftover` still reports it.
         let Some(mut harm) = self.harm(trace, run)?.filter(|it| it.verdict != Verdict::Cache)
         else {
             return Ok(None);
         };
 
+        // Writes that a failed holder never reached are missing work, not double work. If nothing
+        // else differs, and both operations also succeed serially, nothing was done twice.
+        //   serial:  UPDATE stock, release,           INSERT audit
+        //   expired: UPDATE stock, release -> raises
         let had_differences = !harm.differences.is_empty();
         let skipped = self.skipped_work(trace);
         harm.differences.retain(|it| !skipped.iter().any(|step| writes_to(step, it)));
-        let is_wrong =
-            !had_differences || !harm.differences.is_empty() || harm.serial_successes.len() < 2;
+        let is_only_unfinished =
+            had_differences && harm.differences.is_empty() && harm.serial_successes.len() >= 2;
+        // A request succeeds by enqueuing its job, so only the job's writes show that it has worked.
         let is_job = stale.first().is_some_and(|step| trace.step(*step).slot.is_worker());
-        let have_worked = run.outcome.succeeded.len() == 2
-            && (!is_job || self.has_worked(trace, key))
+        let have_both_succeeded = run.outcome.succeeded.len() == 2
+            && (!is_job || self.has_finished_critical_section(trace, key))
             && !self.has_rejected_job(trace.run);
         let is_harmful =
             |step: &usize| harm.differences.iter().any(|it| writes_to(trace.step(*step), it));
         let harmful = Vec::from_iter(stale.iter().copied().filter(is_harmful));
         let has_call = harmful.iter().any(|step| trace.step(*step).statement.kind == Kind::Call);
 
-        let is_fault = have_worked && is_wrong || has_call || run.outcome.violation.is_some();
+        // A wrong outside call or a violated invariant counts even if the holder was then refused,
+        // because the refusal has not undone it.
+        //   rival:  POST /charges, UPDATE orders
+        //   holder:                               POST /charges, UPDATE orders -> 0 rows
+        let is_fault = have_both_succeeded && !is_only_unfinished
+            || has_call
+            || run.outcome.violation.is_some();
         Ok(is_fault.then(|| self.proof(trace, key, harm)))
     }
 
@@ -87,6 +115,8 @@ impl Assessment<'_> {
         Ok(harm.filter(|it| !it.differences.is_empty()).map(|harm| self.proof(trace, key, harm)))
     }
 
+    /// The [`data_harm`] of a run. A harm is trusted only once the serial runs that could explain
+    /// it have been made, so until then this asks for them.
     pub(super) fn harm(&self, trace: KeyTrace<'_>, run: &Run) -> Result<Option<Harm>, Obstacle> {
         match data_harm(self.baseline, run) {
             Some(_) if !self.study.runs[trace.number].has_references => {
@@ -110,6 +140,8 @@ impl Assessment<'_> {
             trace.pause(**step).label == trace.pause(culprit).label
                 || harm.differences.first().is_some_and(|it| writes_to(trace.step(**step), it))
         };
+        // The culprit may precede the pause. The context must reach up to the resumed step, to show
+        // the rival's acquire.
         let mut context = trace.proof(resumed, key).context;
         context.extend(work.iter().filter(is_shown).chain([&resumed]).map(|it| trace.index(*it)));
         Proof { context, harm: Some(harm), ..trace.proof(culprit, key) }
@@ -121,34 +153,44 @@ impl Assessment<'_> {
         (resumed..trace.steps().end)
             .filter(|step| trace.step(*step).slot == trace.step(resumed).slot)
             .take_while(|step| !trace.creates(*step, key))
-            .filter(|step| self.is_write(trace.run, trace.step(*step)))
+            .filter(|step| self.is_work_or_commit(trace.run, trace.step(*step)))
             .collect()
     }
 
-    /// The run as one with an expiry, in which a holder that did its work counts as a success.
+    /// A copy of the run that is marked as having an expired lock, and in which a holder that did
+    /// its work counts as a success. Its response alone would call this sale a failure:
+    ///
+    /// ```text
+    /// serial:  UPDATE stock, COMMIT, release,           responds 200
+    /// expired: UPDATE stock, COMMIT, release -> raises, responds 500
+    /// ```
     pub(super) fn credited(&self, trace: KeyTrace<'_>, key: KeyIndex) -> Run {
         let holder = self.study.holder;
         let own = self.work(trace.run, holder);
+        // Writes that a refused request also makes, such as an audit row, show no success.
         let is_work_of_refusal = self.baseline.serial.iter().any(|serial| {
             serial.outcome.refusals.contains_key(&holder) && self.work(serial, holder) == own
         });
+        // A write that the serial run lacks may have undone the work, as a refund does.
+        let has_only_usual_work = own.is_subset(&self.work(self.serial.run, holder));
         let mut run = trace.run.clone();
         run.outcome.has_expired_lease = true;
         if self.serial.run.outcome.succeeded.contains(&holder)
-            && self.has_worked(trace, key)
-            && own.is_subset(&self.work(self.serial.run, holder))
+            && self.has_finished_critical_section(trace, key)
+            && has_only_usual_work
             && !is_work_of_refusal
         {
             run.outcome.succeeded.insert(holder);
             run.outcome.refusals.remove(&holder);
         }
-        // An error would hide a wrong key.
+        // `Verdict::Error` subsumes `Verdict::Cache`, so an error of either operation would hide a
+        // wrong key.
         run.outcome.errors.clear();
         run
     }
 
     /// Whether the paused actor has made every write that it makes under the lock without a pause.
-    fn has_worked(&self, trace: KeyTrace<'_>, key: KeyIndex) -> bool {
+    fn has_finished_critical_section(&self, trace: KeyTrace<'_>, key: KeyIndex) -> bool {
         let serial = self.serial;
         let Some(resumed) = trace.steps().nth(trace.during_pause(0).end) else { return false };
         let slot = trace.step(resumed).slot;
@@ -163,6 +205,12 @@ impl Assessment<'_> {
     }
 
     /// A job has no response, so it counts as refused if the database has turned down all its work.
+    /// A statement that is also turned down in the serial run is no sign of that.
+    ///
+    /// ```text
+    /// rival:  UPDATE … WHERE version = 1 -> 1 row
+    /// holder:                                      UPDATE … WHERE version = 1 -> 0 rows
+    /// ```
     fn has_rejected_job(&self, run: &Run) -> bool {
         let is_rejected = |step: &Step| step.is_void_write() || step.reply.conflict().is_some();
         let is_new = |step: &Step| {
@@ -218,7 +266,7 @@ impl Assessment<'_> {
     }
 
     /// Whether a step is work, or commits some.
-    pub(super) fn is_write(&self, run: &Run, step: &Step) -> bool {
+    pub(super) fn is_work_or_commit(&self, run: &Run, step: &Step) -> bool {
         let is_committed = |other: &Step| {
             other.transaction.is_some()
                 && other.transaction == step.transaction
