@@ -41,8 +41,11 @@ pub(super) struct Refusals {
 impl Refusals {
     /// `samples` are its executions with the status of a success, those that ran first at the front.
     pub(super) fn learn(operation: &Operation, samples: &[Behavior]) -> Self {
-        let working =
-            samples.iter().find(|it| !it.writes.is_empty() && operation.success.is_none());
+        // The user's own `success` rule replaces what would be learned here.
+        if operation.success.is_some() {
+            return Self::default();
+        }
+        let working = samples.iter().find(|it| !it.writes.is_empty());
         let Some(Behavior { writes, .. }) = working else { return Self::default() };
 
         let recorded = operation.recorded().map(|request| &request.behavior);
@@ -80,7 +83,12 @@ fn needed_distance(own: &Writes, working: &Writes) -> Option<ReplyDistance> {
     let is_usual = |(name, write): (&String, &LastingWrite)| {
         working.get(name).is_some_and(|it| write.values.is_subset(&it.values))
     };
-    // The second item in a cart creates no cart, and gets another count. That is no refusal.
+    // A request that wrote nothing, or only a log, is refused even if just a number differs.
+    //   works:   UPDATE stock, INSERT audit -> {"code": 0}
+    //   refused:               INSERT audit -> {"code": 4001}
+    // A request that did a part of the work may have succeeded, so its wording must differ.
+    //   works:      INSERT cart, UPDATE stock -> {"items": 1}
+    //   also works:              UPDATE stock -> {"items": 2}
     let distance = if own.values().all(|write| write.is_blind) {
         ReplyDistance::Values
     } else {
@@ -89,8 +97,13 @@ fn needed_distance(own: &Writes, working: &Writes) -> Option<ReplyDistance> {
     (own.len() < working.len() && own.iter().all(is_usual)).then_some(distance)
 }
 
-/// Whether a request has left out a recorded write, and replied in other words. What else it wrote
-/// does not count, because a login page may start a session.
+/// Whether a replayed request has left out a recorded write, and replied differently. Additional
+/// writes do not make it a success, because a login page may write too.
+///
+/// ```text
+/// recorded: INSERT orders -> "Thank you"
+/// replayed: INSERT visits -> "Please log in"
+/// ```
 pub(super) fn deviates(recorded: &Behavior, run: &History, role: Role, ignored: &Ignored) -> bool {
     let own = writes(run, role, ignored);
     let needed = needed_distance(&own, &recorded.writes).unwrap_or(ReplyDistance::Wording);
@@ -107,6 +120,7 @@ pub(super) fn reply(run: &History, role: Role) -> ReplyWords {
     response.map(|response| ReplyWords::of(response, &run.new_ids())).unwrap_or_default()
 }
 
+/// The steps of an operation that make a lasting change, other than to a lock, a session or a TTL.
 fn work<'a>(run: &'a History, role: Role, ignored: &Ignored) -> Vec<&'a Step> {
     let is_work = |step: &&Step| match step.statement.kind {
         // A cache hit may renew its key, and TTLs are not compared.
@@ -117,7 +131,7 @@ fn work<'a>(run: &'a History, role: Role, ignored: &Ignored) -> Vec<&'a Step> {
     run.steps_of(role).filter(is_work).collect()
 }
 
-/// The Redis keys that an operation writes, each with what that looks like.
+/// The Redis keys that an operation writes, each classified as a cache fill or as work.
 pub(super) fn key_uses<'a>(
     run: &'a History,
     role: Role,
@@ -135,11 +149,13 @@ pub(super) fn key_uses<'a>(
     keys.into_iter().map(classify).collect()
 }
 
+/// Summarizes the work of an operation, so that two executions can be compared. Cache fills are
+/// left out, because a hit skips them without being refused.
 pub(super) fn writes(run: &History, role: Role, ignored: &Ignored) -> Writes {
     let ids = run.new_ids();
     let reads = Vec::from_iter(run.steps_of(role).filter(|step| step.is_read()));
     let uses = key_uses(run, role, ignored);
-    let mut writes = Writes::new();
+    let mut summary = Writes::new();
     for Step { statement, reply, .. } in work(run, role, ignored) {
         if !statement.keys.is_empty() && statement.keys.iter().all(|key| uses[key] != KeyUse::Other)
         {
@@ -153,10 +169,12 @@ pub(super) fn writes(run: &History, role: Role, ignored: &Ignored) -> Writes {
             !read.statement.tables.is_disjoint(&statement.tables)
                 || !read.statement.keys.is_disjoint(&statement.keys)
         };
-        // The label of a script changes once Redis has it, and that of an insert with its rows.
+        // A write needs the same name in every run, which is normally its label. But a script's
+        // label changes once Redis has cached it, and an insert's label depends on its number of
+        // rows. Those are named by their hash and their table.
         let name =
             statement.script_hash.as_ref().or(statement.target.as_ref().filter(|_| only_adds));
-        let write = writes
+        let write = summary
             .entry(name.cloned().unwrap_or_else(|| statement.label().0.to_string()))
             .or_default();
         write.rows += match reply {
@@ -165,11 +183,17 @@ pub(super) fn writes(run: &History, role: Role, ignored: &Ignored) -> Writes {
             _ => 1,
         };
         write.is_blind = only_adds && !reads.iter().any(is_read);
-        for value in statement.clauses.values.iter().filter(|_| name.is_none() && !appends) {
-            write.values.extend(behavior::stable_words(value, &ids).map(str::to_owned));
+        // An update that sets other values is other work, not a refusal.
+        //   first click:  UPDATE likes SET state = 'on', INSERT notifications
+        //   second click: UPDATE likes SET state = 'off'
+        // The values of inserts, appends and scripts are not kept. A refusal may log another text.
+        if name.is_none() && !appends {
+            for value in &statement.clauses.values {
+                write.values.extend(behavior::stable_words(value, &ids).map(str::to_owned));
+            }
         }
     }
-    writes
+    summary
 }
 
 /// Whether a Redis command takes or releases a lock, or saves a session.
@@ -189,6 +213,9 @@ pub(crate) fn is_released(run: &History, role: Role, key: &[u8]) -> bool {
     let Some(release) = uses.filter(|it| it.statement.may_delete_key()).last() else {
         return false;
     };
+    // An owner's token is a generated argument, other than a key or a number, that both steps pass.
+    //   acquire: EVALSHA <one script>     1 lock 9f3c27ab41 30000
+    //   release: EVALSHA <another script> 1 lock 9f3c27ab41
     let is_token = |value: &String| {
         !acquire.keys.contains(value.as_bytes())
             && value.parse::<f64>().is_err()
@@ -197,8 +224,10 @@ pub(crate) fn is_released(run: &History, role: Role, key: &[u8]) -> bool {
     };
     acquire.is_redis_claim()
         || match &run.state.key_changes {
+            // Redis is the only store, so every changed key is known.
             Some(changes) => changes.iter().all(|change| change.key.1 != key),
-            // Beside SQL, a script's keys are not read back. A release passes the owner's token.
+            // With an SQL database, a script's keys are not read back, so the token is the
+            // evidence. The same script with the same token may be a repeat rather than a release.
             None => {
                 acquire.script_hash != release.statement.script_hash
                     && acquire.clauses.values.iter().any(is_token)
