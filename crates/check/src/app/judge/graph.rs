@@ -44,14 +44,22 @@ pub(crate) struct Dependency {
     pub overlap: Overlap,
 }
 
+/// How the reply to a step compares with the reply to the same step in a serial run.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum SerialReply {
+    Same,
+    Different,
+    /// The step is a worker's, the serial run lacks it, or too little of the reply was recorded.
+    Unknown,
+}
+
 /// What the serial runs say about a step.
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Copy)]
 struct Node {
-    /// Whether its reply differs from the one that its operation gets when it runs second.
-    /// `None` if that is unknown.
-    is_stale: Option<bool>,
-    /// The same for the reply that its operation gets when it runs first.
-    is_changed: Option<bool>,
+    /// Compared with its operation running second. A difference suggests a missed write.
+    as_second: SerialReply,
+    /// Compared with its operation running first. A difference suggests that it saw a write.
+    as_first: SerialReply,
     /// When its write became visible, if it lasts.
     visible_at: Option<Time>,
 }
@@ -63,8 +71,8 @@ impl Node {
         let invalidates = step.statement.may_delete_key() && !step.statement.is_script();
         let writes = step.has_effect() || invalidates;
         Self {
-            is_stale: differs(timeline, index, baseline, step.role().other()),
-            is_changed: differs(timeline, index, baseline, step.role()),
+            as_second: compare_reply(timeline, index, baseline, step.role().other()),
+            as_first: compare_reply(timeline, index, baseline, step.role()),
             visible_at: writes.then(|| timeline.visible_at(index)).flatten(),
         }
     }
@@ -135,10 +143,12 @@ impl<'a> Graph<'a> {
         }
 
         let node = self.nodes[&read];
-        // The read has the same reply after the whole of the other operation.
-        let is_irrelevant = node.is_stale == Some(false) && writer.slot.is_operation();
+        // If the read gets the same reply after the whole other operation, the missed write does
+        // not matter. That says nothing about a worker's write, which may come later.
+        let is_irrelevant = node.as_second == SerialReply::Same && writer.slot.is_operation();
         // Neither the text of the two writes nor a reply shows that they share a row.
-        let is_guess = overlap < Overlap::Certain && node.is_stale != Some(true) && !checks;
+        let is_guess =
+            overlap < Overlap::Certain && node.as_second != SerialReply::Different && !checks;
         (!is_irrelevant && !is_guess && !reader.reply.is_error()).then_some(Dependency {
             kind: DependencyKind::ReadWrite,
             from: read,
@@ -156,22 +166,28 @@ impl<'a> Graph<'a> {
     /// ```
     fn is_snapshot_read(&self, read: StepIndex, write: StepIndex, overlap: Overlap) -> bool {
         let timeline = self.timeline;
-        let Node { is_stale, is_changed, .. } = self.nodes[&read];
+        let Node { as_second, as_first, .. } = self.nodes[&read];
         let reader = &timeline[read];
         let is_insert = timeline[write].statement.is_insert();
 
-        // The evidence that the read has not seen the write.
+        // One kind of evidence: the read finds nothing, although the new row meets its conditions.
+        // With a further filter, such as a range, the row may rightly be absent.
+        //   A: BEGIN, SELECT …,                     SELECT users WHERE name = 'ann' -> no row
+        //   B:                  INSERT ann, COMMIT
         let has_other_filter = reader.statement.clauses.has_other_filter;
         let seeks_new_row = is_insert && overlap == Overlap::Certain && !has_other_filter;
         let has_updated_nothing = reader.is_void_write() && !reader.statement.is_insert();
         let has_found_nothing =
             matches!(reader.reply, Reply::Rows { count: 0, .. }) || has_updated_nothing;
         let lacks_row = seeks_new_row && has_found_nothing;
-        let has_old_reply = is_stale == Some(true) && is_changed == Some(false);
+        // The other kind: the read gets the reply that it gets when it runs first. The replies are
+        // the evidence here, so a filter that Locklab cannot evaluate is assumed to cover the row.
+        let has_old_reply = as_second == SerialReply::Different && as_first == SerialReply::Same;
         let may_cover_row = overlap == Overlap::Certain || has_other_filter;
         let has_old_value = reader.is_read() && has_old_reply && may_cover_row;
 
-        // The reason. A locking read sees the latest version of a row, but not a new row.
+        // Either kind also needs a cause: a wait, or an older snapshot. A locking read sees the
+        // latest version of a row, but not a row that was inserted while it waited.
         let began_earlier = || {
             let is_early = |earlier: StepIndex| {
                 timeline.share_transaction(earlier, read)
@@ -185,15 +201,19 @@ impl<'a> Graph<'a> {
         };
 
         // `INSERT … WHERE NOT EXISTS` checks before it waits for a lock.
-        let has_checked_before_wait =
-            reader.has_hidden_check() && timeline.has_waited(read) && is_stale == Some(true);
+        let has_checked_before_wait = reader.has_hidden_check()
+            && timeline.has_waited(read)
+            && as_second == SerialReply::Different;
         has_checked_before_wait || (lacks_row || has_old_value) && began_earlier()
     }
 
     /// The dependency between two lasting writes of one row or key.
     fn write_edge(&self, earlier: StepIndex, later: StepIndex) -> Option<Dependency> {
         let timeline = self.timeline;
-        self.nodes[&later].visible_at.filter(|_| timeline.time(earlier) < timeline.time(later))?;
+        let is_lasting = self.nodes[&later].visible_at.is_some();
+        if !is_lasting || timeline.time(earlier) >= timeline.time(later) {
+            return None;
+        }
         let overlap = overlap(Access::Write(&timeline[earlier]), Access::Write(&timeline[later]));
         (overlap != Overlap::None).then_some(Dependency {
             kind: DependencyKind::WriteWrite,
@@ -203,12 +223,18 @@ impl<'a> Graph<'a> {
         })
     }
 
-    /// The first statement of a job depends on the Redis command that enqueued it. Queues move a
-    /// job between keys, so only the order of the steps connects the two.
+    /// The first SQL statement of a job depends on the Redis command that enqueued it. Queues move
+    /// a job between keys, so only the order of the steps connects the two.
+    ///
+    /// ```text
+    /// A:      LPUSH jobs (from)
+    /// worker:                   BRPOP jobs, SELECT orders (to)
+    /// ```
     fn job_edge(&self, first: StepIndex) -> Option<Dependency> {
         let timeline = self.timeline;
         let is_work = |step: &Step| {
-            step.slot.is_worker() && !step.is_poll && step.statement.kind < Kind::Redis
+            let is_sql = matches!(step.statement.kind, Kind::Read | Kind::Write);
+            step.slot.is_worker() && !step.is_poll && is_sql
         };
         let is_enqueue = |step: &Step| {
             step.slot.is_operation() && step.statement.kind == Kind::Redis && step.has_effect()
@@ -238,9 +264,10 @@ impl<'a> Graph<'a> {
     pub(crate) fn has_evidence(&self, edge: &Dependency) -> bool {
         match edge.kind {
             DependencyKind::ReadWrite => {
-                self.nodes[&edge.from].is_stale == Some(true) || self.is_after_commit(edge)
+                self.nodes[&edge.from].as_second == SerialReply::Different
+                    || self.is_after_commit(edge)
             }
-            DependencyKind::WriteRead => self.nodes[&edge.to].is_changed == Some(true),
+            DependencyKind::WriteRead => self.nodes[&edge.to].as_first == SerialReply::Different,
             DependencyKind::WriteWrite => false,
         }
     }
@@ -252,7 +279,9 @@ impl<'a> Graph<'a> {
 
     /// Of the edges that can pass a value on, those from which a path leads back to their first actor.
     pub(super) fn cyclic_edges(&self) -> impl Iterator<Item = &Dependency> {
-        // A lock or a guarded write that is turned down returns no value, and neither does a missing row.
+        // A lock or a guarded write that is turned down returns no value, and neither does a
+        // missing row. An insert that writes nothing still counts: the rival's values stay in place
+        // of its own.
         let edges = self.edges.iter().filter(|edge| {
             let [from, to] = [edge.from, edge.to].map(|step| &self.timeline[step]);
             match edge.kind {
@@ -314,7 +343,8 @@ fn uses_compared_data(step: &Step, run: &Run, baseline: &Baseline<'_>) -> bool {
     let Statement { kind, tables, .. } = &step.statement;
     let is_ignored =
         !tables.is_empty() && tables.iter().all(|table| baseline.observer.ignored.has_word(table));
-    *kind >= Kind::Read && !is_ignored && !is_queue_bookkeeping(step, run, baseline)
+    let uses_data = matches!(kind, Kind::Read | Kind::Write | Kind::Redis | Kind::Call);
+    uses_data && !is_ignored && !is_queue_bookkeeping(step, run, baseline)
 }
 
 /// A queue's library polls, and moves jobs between its keys in pipelines. The order of those steps
@@ -326,23 +356,27 @@ fn is_queue_bookkeeping(step: &Step, run: &Run, baseline: &Baseline<'_>) -> bool
     step.statement.kind == Kind::Redis && (step.is_poll || moves_job)
 }
 
-/// Whether a step's reply differs from the one in the serial run that starts with `first`.
-fn differs(
+/// Compares a step's reply with the one in the serial run that starts with `first`.
+fn compare_reply(
     timeline: &Timeline<'_>,
     index: StepIndex,
     baseline: &Baseline<'_>,
     first: Role,
-) -> Option<bool> {
+) -> SerialReply {
     let step = &timeline[index];
     let label = step.statement.label();
-    let serial = step.slot.is_operation().then(|| baseline.starting_with(first))?;
-    let same = serial
+    if !step.slot.is_operation() {
+        return SerialReply::Unknown;
+    }
+    let same = baseline
+        .starting_with(first)
         .steps_of(step.role())
         .filter(|other| other.statement.label() == label)
-        .nth(timeline.occurrence(index))?;
+        .nth(timeline.occurrence(index));
+    let Some(same) = same else { return SerialReply::Unknown };
 
     if same.reply != step.reply {
-        return Some(true);
+        return SerialReply::Different;
     }
     // The rest of a long value, or of many rows, may differ unseen.
     let is_whole = match &step.reply {
@@ -351,5 +385,7 @@ fn differs(
         }
         _ => step.statement.kind == Kind::Redis,
     };
-    (is_whole || first == step.role()).then_some(false)
+    // `Same` in `Node::as_second` removes an edge, so it needs the whole reply. In
+    // `Node::as_first`, it only supports other evidence, so the recorded part is enough.
+    if is_whole || first == step.role() { SerialReply::Same } else { SerialReply::Unknown }
 }
