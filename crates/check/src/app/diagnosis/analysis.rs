@@ -44,7 +44,7 @@ pub(crate) struct Diagnosis {
     pub cycle: Vec<Dependency>,
     /// The step that opens the race window, if that was measured.
     pub opener: Option<StepIndex>,
-    /// Where the measurement begins.
+    /// The first guess for `opener`, which the search tests by moving the pause.
     pub likely_opener: Option<StepIndex>,
     /// Every read that has missed a write.
     pub stale_reads: Vec<StepIndex>,
@@ -59,6 +59,47 @@ impl Diagnosis {
     pub(crate) fn advice(&self) -> Option<&Advice> {
         self.explanation.as_ref()?.advice.as_ref()
     }
+}
+
+/// A cycle, and what the detectors make of the run. An anomaly always has an explanation.
+struct Detection {
+    cycle: Option<blame::Cycle>,
+    anomaly: Option<Anomaly>,
+    explanation: Option<Explanation>,
+}
+
+impl Detection {
+    fn new(run: FailedRun<'_>, cycle: Option<blame::Cycle>) -> Self {
+        let (anomaly, explanation) = anomalies::detect(run, cycle).unzip();
+        Self { cycle, anomaly, explanation }
+    }
+
+    /// Drops the cycle if the cause is an abort or a wait, which the cycle does not show.
+    fn without_unrelated_cycle(mut self) -> Self {
+        if self.explanation.as_ref().is_some_and(|it| it.hides_cycle) {
+            self.cycle = None;
+        }
+        self
+    }
+
+    /// The detection that the report shows. Both refinements start from the original anomaly, and
+    /// the explanation of [`anomalies::refine`] wins if both apply.
+    fn refined(self, run: FailedRun<'_>) -> Self {
+        let original = self.anomaly;
+        let mut refined = detect_again_after_release(run, original).unwrap_or(self);
+        if let Some((anomaly, explanation)) = anomalies::refine(run, original) {
+            refined.anomaly = Some(anomaly);
+            refined.explanation = Some(explanation);
+        }
+        refined.without_unrelated_cycle()
+    }
+}
+
+/// The steps that a report shows.
+struct ShownSteps {
+    /// The steps that are blamed, and get source lines.
+    culprits: Vec<StepIndex>,
+    context: BTreeSet<StepIndex>,
 }
 
 pub(crate) fn diagnose(
@@ -78,37 +119,37 @@ pub(crate) fn diagnose(
         FailedRun { harm, timeline: &timeline, graph: &graph, opener, serial, conflict_tables };
 
     // A deadlock is a cycle of waits, and not of reads and writes.
-    let has_cycle = !run.plan.pauses.is_empty() && harm.verdict != Verdict::Deadlock;
-    let cycle = has_cycle.then(|| blame::cycle(failed)).flatten();
-    let (anomaly, explanation) = anomalies::detect(failed, cycle).unzip();
-    let cycle = cycle.filter(|_| !explanation.as_ref().is_some_and(|it| it.hides_cycle));
-    let likely_opener = cycle.map(|cycle| cycle.out.from);
-    let conflicting_steps = match (cycle, &explanation) {
+    let may_have_cycle = !run.plan.pauses.is_empty() && harm.verdict != Verdict::Deadlock;
+    let blamed_cycle = may_have_cycle.then(|| blame::cycle(failed)).flatten();
+    let original = Detection::new(failed, blamed_cycle).without_unrelated_cycle();
+    let likely_opener = original.cycle.map(|cycle| cycle.out.from);
+    // Users store these statements in `locklab-accepted.toml`. They are taken before the
+    // refinement, so that a better explanation does not invalidate an entry.
+    let conflicting_steps = match (original.cycle, &original.explanation) {
         (Some(cycle), _) => cycle.steps().to_vec(),
         (_, Some(explanation)) => [opener.as_slice(), &explanation.culprits].concat(),
-        (None, None) => [opener.as_slice(), &unexplained(failed, baseline).0].concat(),
+        (None, None) => [opener.as_slice(), &unexplained(failed, baseline).culprits].concat(),
     };
 
-    let (cycle, detected) = match behind_release(failed, anomaly) {
-        Some((cycle, detected)) => (Some(cycle), Some(detected)),
-        None => (cycle, anomaly.zip(explanation)),
-    };
-    let (anomaly, mut explanation) = anomalies::refine(failed, anomaly).or(detected).unzip();
-    // The question has the fix, because the code may need none.
+    let Detection { cycle, anomaly, mut explanation } = original.refined(failed);
+    // The code may be correct, so the report gives the fix as part of its question to the user.
     if let Some(explanation) = explanation.as_mut().filter(|_| harm.ambiguity.is_some()) {
         explanation.advice = None;
         explanation.candidates.clear();
     }
-    let cycle = cycle.filter(|_| !explanation.as_ref().is_some_and(|it| it.hides_cycle));
     let cycle = cycle.map_or_else(Vec::new, |cycle| vec![cycle.out, cycle.back]);
-    let (mut culprits, mut steps) = match &explanation {
-        Some(it) => (it.culprits.clone(), it.context.iter().copied().collect()),
+    let ShownSteps { mut culprits, context: mut steps } = match &explanation {
+        Some(it) => ShownSteps {
+            culprits: it.culprits.clone(),
+            context: it.context.iter().copied().collect(),
+        },
         None => unexplained(failed, baseline),
     };
 
     // What follows an unchecked write is only one of its consequences.
     let causes = if anomaly == Some(Anomaly::UncheckedResult) { &culprits[..1] } else { &culprits };
     let mut differences = difference_order::gravest_first(failed, causes);
+    // Differences that also occur outside the race window have another cause, so they go last.
     if let Some(Window { unaffected, .. }) = window {
         differences
             .sort_by_key(|it| it.subjects().iter().all(|subject| unaffected.contains(subject)));
@@ -148,19 +189,24 @@ pub(crate) fn diagnose(
     }
 }
 
-/// If the release of a Redis lock opens the window, the cycle through it shows only that the operations
-/// took turns. The cause is in the data. Case: `lock-two_sections`.
-fn behind_release(
-    run: FailedRun<'_>,
-    anomaly: Option<Anomaly>,
-) -> Option<(blame::Cycle, (Anomaly, Explanation))> {
+/// Detects again without the opener, if that is the release of a Redis lock. A cycle through the
+/// lock's key shows only that the operations took turns. Case: `lock-two_sections`.
+///
+/// ```text
+/// A: lock, read, unlock (opener),                 lock, write, unlock
+/// B:                              whole operation
+/// ```
+fn detect_again_after_release(run: FailedRun<'_>, anomaly: Option<Anomaly>) -> Option<Detection> {
     let opener = run.opener.filter(|_| anomaly == Some(Anomaly::InterleavedWrites))?;
     let is_release = run.timeline[opener].statement.may_delete_key() && !run.is_harmful(opener);
     let unmeasured = is_release.then_some(FailedRun { opener: None, ..run })?;
     let cycle = blame::cycle(unmeasured)?;
-    Some((cycle, anomalies::detect(unmeasured, Some(cycle))?))
+    let detection = Detection::new(unmeasured, Some(cycle));
+    detection.anomaly.is_some().then_some(detection)
 }
 
+/// Adds conflicts and injected faults, and the end of each shown transaction: a reader needs it to
+/// tell when a write became visible.
 fn add_errors_and_commits(steps: &mut BTreeSet<StepIndex>, timeline: &Timeline<'_>) {
     let is_notable = |step: &StepIndex| {
         timeline[*step].reply.conflict().is_some() || timeline[*step].tampering.is_some()
@@ -172,11 +218,12 @@ fn add_errors_and_commits(steps: &mut BTreeSet<StepIndex>, timeline: &Timeline<'
     steps.extend(ends);
 }
 
-/// The steps around the pause, and those that use the tables that differ.
+/// The fallback if no detector applies: the steps around the pause, those that waited, and the
+/// writes that may have done the harm.
 fn unexplained(
     run @ FailedRun { timeline, .. }: FailedRun<'_>,
     baseline: &Baseline<'_>,
-) -> (Vec<StepIndex>, BTreeSet<StepIndex>) {
+) -> ShownSteps {
     let is_ignored = |step: StepIndex| {
         let tables = &timeline[step].statement.tables;
         !tables.is_empty() && tables.iter().all(|table| baseline.observer.ignored.has_word(table))
@@ -186,6 +233,7 @@ fn unexplained(
     let mut steps: BTreeSet<StepIndex> = opener.into_iter().chain(paused).collect();
     let is_harmed = |step: &StepIndex| {
         let statement = &timeline[*step].statement;
+        // If the rows and calls are right, no table narrows the choice, so any write may matter.
         let is_related = run.has_right_data()
             || statement.tables.iter().any(|table| run.harms_table(table))
             || statement.kind == Kind::Call;
@@ -202,5 +250,5 @@ fn unexplained(
         .into_iter()
         .chain(failed.or(paused))
         .filter(|step| timeline[*step].statement.kind != Kind::End);
-    (culprits.collect(), steps)
+    ShownSteps { culprits: culprits.collect(), context: steps }
 }
