@@ -1,4 +1,6 @@
 //! Chooses from the stack trace of a statement the lines that a report shows.
+//!
+//! Stacks start at the innermost frame. In the examples, `a < b` means that `b` calls `a`.
 
 use std::path::Path;
 
@@ -10,8 +12,10 @@ use crate::app::{
     model::{plan::Pause, statement::parsed::Label, step::StepIndex},
 };
 
-/// A database layer gives different statements this many frames in common, this many folders deep.
-const LAYER_MIN: usize = 3;
+/// Different statements that share this many innermost frames may pass through a database layer.
+const LAYER_FRAMES_MIN: usize = 3;
+/// The least depth of such a layer's folder. A shallow one, such as `app/`, may hold handlers too.
+const LAYER_FOLDER_DEPTH_MIN: usize = 3;
 /// A common caller that is further away than this is mostly a middleware.
 const HELPER_DEPTH_MAX: usize = 2;
 
@@ -48,47 +52,38 @@ impl SourceLines {
         lines
     }
 
-    /// The line in the function that also leads to the actor's other statements, since a fix must span
-    /// them. Failing that, the first caller of a line in a package.
+    /// The line in the function that also leads to the actor's other statements, since a fix must
+    /// span them all. Failing that, the caller of a line in a package.
+    ///
+    /// ```text
+    /// SELECT: load:2 < buy:10    => buy:10
+    /// UPDATE: save:7 < buy:12    => buy:12
+    /// ```
     fn caller(&self, id: Pause) -> Option<&SourceLine> {
         let (_, trace) = self.traces.iter().find(|(own, _)| *own == id)?;
+        // If `of_id` has added a caller already, a second one is not shown.
         let [shown] = &self.of_id(id)[..] else { return None };
         let start = trace.iter().position(|line| line == shown)?;
-        let is_beside = |one: &SourceLine, other: &SourceLine| {
-            one.file == other.file && one.function == other.function
-        };
         // In a race of an operation with itself, the rival's statements are its own too.
         let runs_this_code =
             |actor| self.traces.iter().any(|(other, lines)| other.actor == actor && lines == trace);
         let others = self.traces.iter().filter(|(other, _)| runs_this_code(other.actor));
-        let forks = others.filter_map(|(_, other)| {
-            trace.iter().rposition(|line| {
-                line.function.is_some()
-                    && !other.contains(line)
-                    && other.iter().any(|rival| is_beside(line, rival))
-            })
-        });
-
-        match forks.min().filter(|fork| *fork <= start + HELPER_DEPTH_MAX) {
-            Some(fork) => Some(&trace[fork]).filter(|line| {
-                fork > start && (&line.file, line.line) != (&shown.file, shown.line)
-            }),
-            None => {
-                let callers = trace[start..]
-                    .iter()
-                    .filter(|line| shown.is_package && !is_beside(line, shown));
-                // A library that calls back, as one for forms does, says less than the package's own code.
-                callers
-                    .min_by_key(|line| line.file.split('/').next() != shown.file.split('/').next())
-            }
-        }
+        let nearest = others.filter_map(|(_, other)| branch_point(trace, other)).min();
+        let Some(branch) = nearest.filter(|branch| *branch <= start + HELPER_DEPTH_MAX) else {
+            return package_caller(shown, &trace[start..]);
+        };
+        let line = &trace[branch];
+        let is_other_line = line.file != shown.file || line.line != shown.line;
+        (branch > start && is_other_line).then_some(line)
     }
 
     fn of_id(&self, id: Pause) -> Vec<SourceLine> {
         let Some((_, trace)) = self.traces.iter().find(|(own, _)| *own == id) else {
             return Vec::new();
         };
-        // A helper that sends every statement says nothing about this one.
+        // Frames that another statement shares belong to a helper, and say nothing about this one.
+        //   SELECT: db.py:3 < shop.py:10    => shop.py:10
+        //   UPDATE: db.py:3 < shop.py:12    => shop.py:12
         let others =
             self.traces.iter().filter(|(other, _)| other.label != id.label).map(|(_, other)| other);
         let shared = others
@@ -98,6 +93,10 @@ impl SourceLines {
         let line = &trace[skipped];
         let mut callers = trace[skipped + 1..].iter().filter(|caller| !caller.is_package);
         let names_table = |line: &SourceLine| self.naming_table.contains(&(id.label, line.clone()));
+        // Add the user's nearest call if the line is in a package, or if only that call names the
+        // table.
+        //   line:   record.save()
+        //   caller: store(order)
         let caller = callers
             .next()
             .filter(|caller| line.is_package || names_table(caller) && !names_table(line));
@@ -105,11 +104,48 @@ impl SourceLines {
     }
 }
 
-/// The first frame after the `shared` ones that is outside the project's own database layer.
+fn is_same_function(one: &SourceLine, other: &SourceLine) -> bool {
+    one.file == other.file && one.function == other.function
+}
+
+/// Where two stacks part: the index in `trace` of the outermost function that both pass through,
+/// but on different lines.
+fn branch_point(trace: &[SourceLine], other: &[SourceLine]) -> Option<usize> {
+    trace.iter().rposition(|line| {
+        line.function.is_some()
+            && !other.contains(line)
+            && other.iter().any(|frame| is_same_function(line, frame))
+    })
+}
+
+/// The nearest caller of a line in a package, preferably in the same package. Another library in
+/// between only calls back, and says little about the statement.
+///
+/// ```text
+/// stack:  shop/validators.py < forms/base.py < shop/views.py
+/// caller: shop/views.py
+/// ```
+fn package_caller<'a>(shown: &SourceLine, frames: &'a [SourceLine]) -> Option<&'a SourceLine> {
+    if !shown.is_package {
+        return None;
+    }
+    let package = shown.file.split('/').next();
+    let mut callers = frames.iter().filter(|line| !is_same_function(line, shown));
+    let in_package = callers.clone().find(|line| line.file.split('/').next() == package);
+    in_package.or_else(|| callers.next())
+}
+
+/// The first frame after the `shared` ones that is outside the project's own database layer. A
+/// layer has a method for each kind of statement, so not all of its frames are shared.
+///
+/// ```text
+/// SELECT: (shared frames) < includes/libs/rdbms/Database.php:10 < app/Block.php:10
+/// UPDATE: (shared frames) < includes/libs/rdbms/Database.php:20 < app/Block.php:20
+/// ```
 fn past_layer(trace: &[SourceLine], shared: usize) -> usize {
     let folder = |index: usize| Path::new(&trace[index].file).parent();
-    let layer = (shared >= LAYER_MIN).then(|| folder(shared - 1)).flatten();
-    let layer = layer.filter(|layer| layer.components().count() >= LAYER_MIN);
+    let layer = (shared >= LAYER_FRAMES_MIN).then(|| folder(shared - 1)).flatten();
+    let layer = layer.filter(|layer| layer.components().count() >= LAYER_FOLDER_DEPTH_MIN);
     (shared..trace.len()).find(|index| layer.is_none() || folder(*index) != layer).unwrap_or(shared)
 }
 
