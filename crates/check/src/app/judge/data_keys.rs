@@ -26,7 +26,8 @@ use crate::{
     engine::redis_command::KeyId,
 };
 
-/// Beside an SQL database, a key is data if it has no TTL, and is computed from its own old value.
+/// Whether a key holds data in an application that also uses SQL: it has no TTL, is computed from
+/// its own old value, and is no copy of a row. A wrong value in such a key fails the check.
 ///
 /// ```text
 /// A: GET stock -> 5, SET stock 4
@@ -35,6 +36,7 @@ use crate::{
 pub(super) fn is_data(baseline: &Baseline<'_>, key: &KeyId) -> bool {
     Role::OPERATIONS.into_iter().any(|first| {
         let run = baseline.starting_with(first);
+        // Only the actors that follow the first operation count: they find the key as it was left.
         let is_modified = [first.other(), Role::Worker]
             .into_iter()
             .any(|role| reads_then_writes(run, role, &key.1));
@@ -55,17 +57,30 @@ pub(crate) fn is_cache(runs: &[&Run], key: &[u8]) -> bool {
 }
 
 /// Whether an operation has missed a key, read elsewhere, and stored the result.
+///
+/// ```text
+/// fill:    GET price -> nil, SELECT price -> 30, SETEX price 30
+/// no fill: GET seen -> nil,                      SETEX seen 1
+/// ```
 pub(crate) fn fills(run: &Run, role: Role, key: &[u8]) -> bool {
     let uses_key = |step: &Step| step.statement.keys.contains(key);
     let is_source = |step: &Step| !uses_key(step) && !step.has_effect();
     let mut steps = run.steps_of(role);
+    // Each `any` continues where the previous one stopped, so the steps must come in this order.
+    // `classify` alone accepts any miss of an HTTP `GET`. `Absent` selects its stricter rules.
     steps.any(uses_key)
         && steps.any(is_source)
         && steps.any(|step| uses_key(step) && step.statement.may_change())
         && cache_fill::classify(run, role, key, LaterWork::Absent) != KeyUse::Other
 }
 
-/// A write after a miss only fills a cache.
+/// Whether an actor finds a value in the key, and then changes it. A write after a miss does not
+/// count, because it may only fill a cache.
+///
+/// ```text
+/// yes: GET stock -> 5,   SET stock 4
+/// no:  GET stock -> nil, SET stock 5
+/// ```
 fn reads_then_writes(run: &Run, role: Role, key: &[u8]) -> bool {
     let mut uses = run.steps_of(role).filter(|step| step.statement.keys.contains(key));
     let is_hit = |step: &Step| {
@@ -91,6 +106,9 @@ fn is_copied_from_rows(run: &Run, key: &KeyId) -> bool {
     let updates = run.outcome.effects().filter(|row| row.effect == Effect::Updated);
     let mut updated =
         updates.flat_map(|row| row.fields().filter(|(name, _)| !row.key.contains(name)));
+    // A count is in no written row. It shows as a value that only one of the operations has read.
+    //   A: INSERT likes, SELECT count -> 1, SET likes 1
+    //   B:                                              INSERT likes, SELECT count -> 2, SET likes 2
     let [one, other] = Role::OPERATIONS.map(|role| {
         BTreeSet::from_iter(run.steps_of(role).flat_map(|step| step.reply.first_row()))
     });
@@ -98,7 +116,8 @@ fn is_copied_from_rows(run: &Run, key: &KeyId) -> bool {
         || one.symmetric_difference(&other).any(|value| is_in_key(value))
 }
 
-/// Why correct code may have this difference in a key, if it may.
+/// Why correct code may have this difference in a key, if it may. The difference is then a gap
+/// instead of a harm, and the text follows the name of the key in the report.
 pub(super) fn doubt(
     run: &Run,
     experiment: Experiment,
@@ -106,24 +125,28 @@ pub(super) fn doubt(
     diff: &RecordDiff,
 ) -> Option<&'static str> {
     let key = diff.redis_key().filter(|_| experiment == Experiment::Interleave)?.as_bytes();
-    let is_read = run
-        .steps
-        .iter()
-        .any(|step| !step.statement.may_change() && step.statement.keys.contains(key));
+    let is_read = is_key_read(run, key);
     let is_only_here = matches!(diff.kind, DiffKind::Extra { serial_count: 0, .. });
 
+    // A counter that no step reads is likely a statistic, which retries may rightly change.
     if !is_read && counts_attempts(run, baseline, key) {
+        // A key that is named after a random member, as from `SPOP`, gets here too: the serial run
+        // drew another member, and never incremented this key. `diff.name` omits such members.
         let is_random = diff.name != redis_key::pattern(key);
         Some(if is_random && !run.outcome.random_members.is_empty() {
             "which is named after a random member"
         } else {
             "which was incremented for an attempt that failed"
         })
-    } else if differs_in_ids(run, diff, is_read) {
+    } else if differs_in_ids(run, diff, key) {
         Some("whose ids from a counter are in another order")
     } else {
         (is_read && is_only_here && has_ttl(run, key)).then_some("which may be a cache")
     }
+}
+
+fn is_key_read(run: &Run, key: &[u8]) -> bool {
+    run.steps.iter().any(|step| !step.statement.may_change() && step.statement.keys.contains(key))
 }
 
 /// Whether a run has changed this key, and the key expires.
@@ -161,24 +184,26 @@ fn counts_attempts(run: &Run, baseline: &Baseline<'_>, key: &[u8]) -> bool {
 /// A: INCR ids -> 1,                                  DECR stock, SET order:1
 /// B:                INCR ids -> 2, DECR stock, SET order:2
 /// ```
-fn differs_in_ids(run: &Run, diff: &RecordDiff, is_read: bool) -> bool {
+fn differs_in_ids(run: &Run, diff: &RecordDiff, key: &[u8]) -> bool {
     let DiffKind::Changed { cells } = &diff.kind else { return false };
-    let is_own = |step: &Step| {
-        diff.redis_key().is_some_and(|key| step.statement.keys.contains(key.as_bytes()))
-    };
-    let (own, draws): (Vec<&Step>, Vec<&Step>) = run.steps.iter().partition(|step| is_own(step));
+    let uses_key = |step: &&Step| step.statement.keys.contains(key);
     let increments =
         |step: &&Step| step.statement.commands.iter().any(|(name, _)| name.contains("INCR"));
-    let is_computed =
-        is_read || own.iter().any(|step| increments(step) || step.statement.is_script());
+    let is_computed = is_key_read(run, key)
+        || run
+            .steps
+            .iter()
+            .filter(uses_key)
+            .any(|step| increments(&step) || step.statement.is_script());
 
-    let ids = BTreeSet::from_iter(
-        draws.into_iter().filter(increments).map(|step| step.reply.summary(|_| false)),
-    );
+    // The ids are the replies to increments of other keys. A Redis reply has no columns to select.
+    let id_steps = run.steps.iter().filter(|step| !uses_key(step) && increments(step));
+    let ids = BTreeSet::from_iter(id_steps.map(|step| step.reply.summary(|_column| false)));
     let without_ids = |text: &str| {
         String::from_iter(tokens::numbers(text).into_iter().filter(|it| !ids.contains(*it)))
     };
     cells.iter().all(|cell| {
+        // A computed value may equal an id by chance, so then only key and field names can be ids.
         let may_be_id =
             !is_computed || [key_records::KEY, key_records::FIELD].contains(&cell.column.as_str());
         may_be_id && without_ids(&cell.value) == without_ids(&cell.serial_value)
