@@ -1,4 +1,10 @@
 //! Removes the application's own query wrappers from the stacks of a run.
+//!
+//! A line that sends every query does not show where a fix belongs. This module finds such lines
+//! from all stacks and from the source files. [`SourceLines`] later chooses among the remaining
+//! frames, without reading any file.
+//!
+//! Stacks start at the innermost frame. In the examples, `a < b` means that `b` calls `a`.
 
 use std::{
     cell::LazyCell,
@@ -33,6 +39,13 @@ impl StepStack {
     }
 }
 
+/// A line through which different callers reach different tables.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Wrapper<'a> {
+    file: &'a str,
+    line: u32,
+}
+
 /// The lines of the `wanted` steps. The other stacks show which code is generic.
 pub(crate) fn source_lines(stacks: &[StepStack], wanted: &[Pause]) -> SourceLines {
     let files = stacks.iter().flat_map(|stack| &stack.frames).map(|frame| (&frame.file, frame));
@@ -47,36 +60,20 @@ pub(crate) fn source_lines(stacks: &[StepStack], wanted: &[Pause]) -> SourceLine
     let mut lines = SourceLines { was_tried: true, ..SourceLines::default() };
     for StepStack { id, tables, frames } in stacks.iter().filter(|stack| wanted.contains(&stack.id))
     {
-        let has_full_name = |frame: &Frame| {
-            let source = text_file::read(&frame.file).to_lowercase();
-            tables.iter().any(|table| source.contains(table))
-        };
-        // Where the code has the whole name, a part of it, such as `data`, proves nothing.
-        let is_spelled_out = LazyCell::new(|| frames.iter().any(has_full_name));
-        let knows_table = |frame: &Frame| {
-            if *is_spelled_out {
-                has_full_name(frame) || names_table(&code(frame), tables)
-            } else {
-                names_table(&text_file::read(&frame.file), tables)
-            }
-        };
-        // Another method of a query builder is generic too, even if only one statement has used it.
-        let is_generic = |frame: &Frame| {
-            let is_in_layer =
-                !tables.is_empty() && wrappers.iter().any(|(file, _)| *file == frame.file);
-            let is_wrapper =
-                wrappers.contains(&(&frame.file, frame.line)) && !names_table(&code(frame), tables);
-            is_wrapper || is_in_layer && !knows_table(frame)
-        };
-        let skipped = frames.iter().position(|frame| !is_generic(frame)).unwrap_or_default();
+        let skipped = first_specific_frame(frames, tables, &wrappers).unwrap_or_default();
         let mut trace = Vec::new();
         for frame in &frames[skipped..] {
+            // A decorator is not a useful caller.
             if !trace.is_empty() && forwards_arguments(&code(frame)) {
                 continue;
             }
             let Some(line) = source_files::source_line(frame) else { continue };
+            // A JVM frame names its file only by package, so read the resolved path in `line.file`.
             if !line.is_package
-                && names_table(&code(&Frame { file: line.file.clone(), ..frame.clone() }), tables)
+                && has_table_stem(
+                    &code(&Frame { file: line.file.clone(), ..frame.clone() }),
+                    tables,
+                )
             {
                 lines.naming_table.push((id.label, line.clone()));
             }
@@ -87,14 +84,54 @@ pub(crate) fn source_lines(stacks: &[StepStack], wanted: &[Pause]) -> SourceLine
     lines
 }
 
-/// The frames that are `located`, without the innermost ones if they are of a plugin: a package
-/// that only the ORM calls, on behalf of another package.
+/// The index of the innermost frame that is specific to a statement on these tables.
+fn first_specific_frame(
+    frames: &[Frame],
+    tables: &BTreeSet<String>,
+    wrappers: &BTreeSet<Wrapper<'_>>,
+) -> Option<usize> {
+    let file_has_full_name = |frame: &Frame| {
+        let source = text_file::read(&frame.file).to_lowercase();
+        tables.iter().any(|table| source.contains(table))
+    };
+    // A stem, such as `data` of `order_data`, may occur in a file by chance. So if some file of the
+    // stack has the full name, the stem counts only on a frame's own line.
+    //   elsewhere in db.py: connect(database)                => not about the table
+    //   in shop.py:         run('DELETE FROM order_data')    => about the table
+    let any_file_has_full_name = LazyCell::new(|| frames.iter().any(file_has_full_name));
+    let is_about_table = |frame: &Frame| {
+        if *any_file_has_full_name {
+            file_has_full_name(frame) || has_table_stem(&code(frame), tables)
+        } else {
+            has_table_stem(&text_file::read(&frame.file), tables)
+        }
+    };
+    let is_generic = |frame: &Frame| {
+        let is_wrapper = wrappers.contains(&Wrapper { file: &frame.file, line: frame.line })
+            && !has_table_stem(&code(frame), tables);
+        // Another method of a query builder is generic too, even if only one statement has used it.
+        let is_in_wrapper_file =
+            !tables.is_empty() && wrappers.iter().any(|wrapper| wrapper.file == frame.file);
+        is_wrapper || is_in_wrapper_file && !is_about_table(frame)
+    };
+    frames.iter().position(|frame| !is_generic(frame))
+}
+
+/// The frames that are `located`, without the innermost package if that is a plugin: a package that
+/// the ORM calls on behalf of another package. If the user's own code calls the ORM, the plugin
+/// stays, because a report adds the user's line to a package's line anyway.
+///
+/// ```text
+/// audit/log   < sqlalchemy/event < shop/views    => shop/views
+/// shop/models < sqlalchemy/event < shop/views    => shop/models < shop/views
+/// ```
 fn without_plugin(frames: &[Frame], located: impl Fn(&Frame) -> bool) -> Stack {
     let package =
         |file: &str| Some(source_files::package_path(file)?.split('/').next()?.to_owned());
     let mut all = Vec::from_iter(frames.iter().filter(|frame| located(frame)));
     let inner = all.first().and_then(|frame| package(&frame.file));
     let is_inner = |frame: &Frame| package(&frame.file) == inner;
+    // The ORM's frames are not `located`, so the direct caller is looked up in the whole stack.
     let caller = frames.iter().rposition(is_inner).and_then(|last| frames.get(last + 1));
     let outer = all.iter().find(|frame| !is_inner(frame));
     if inner.is_some()
@@ -106,18 +143,25 @@ fn without_plugin(frames: &[Frame], located: impl Fn(&Frame) -> bool) -> Stack {
     all.into_iter().cloned().collect()
 }
 
-/// The lines through which different callers reach different tables.
-fn wrappers(stacks: &[StepStack]) -> BTreeSet<(&str, u32)> {
+/// The innermost frames that statements on different tables share.
+///
+/// ```text
+/// users: db:1 < builder:5 < shop:10
+/// carts: db:1 < builder:5 < shop:20    => db:1 and builder:5
+/// ```
+fn wrappers(stacks: &[StepStack]) -> BTreeSet<Wrapper<'_>> {
     let stacks = Vec::from_iter(stacks.iter().filter(|stack| !stack.tables.is_empty()));
     let mut wrappers = BTreeSet::new();
     for (index, one) in stacks.iter().enumerate() {
-        // One call may reach several tables, as a cascade does.
+        // One call may reach several tables, as a cascade does. That does not make it a wrapper, so
+        // the other statement must use none of those tables.
         let same_call = stacks.iter().filter(|other| other.frames == one.frames);
         let tables: BTreeSet<String> = same_call.flat_map(|stack| stack.tables.clone()).collect();
         for other in stacks[index..].iter().filter(|other| other.tables.is_disjoint(&tables)) {
             let shared =
                 one.frames.iter().zip(&other.frames).take_while(|(own, rival)| own == rival);
-            wrappers.extend(shared.map(|(frame, _)| (frame.file.as_str(), frame.line)));
+            wrappers
+                .extend(shared.map(|(frame, _)| Wrapper { file: &frame.file, line: frame.line }));
         }
     }
     wrappers
@@ -136,8 +180,9 @@ fn code(frame: &Frame) -> String {
     source.lines().nth((frame.line as usize).saturating_sub(1)).unwrap_or_default().to_owned()
 }
 
-/// A model's name may lack the table's prefix and its plural.
-fn names_table(code: &str, tables: &BTreeSet<String>) -> bool {
+/// Whether the code has the last word of a table's name, without a plural `s`. The model of
+/// `shop_orders` is usually called `Order`.
+fn has_table_stem(code: &str, tables: &BTreeSet<String>) -> bool {
     let code = code.to_lowercase();
     let mut names = tables.iter().filter_map(|table| table.rsplit('_').next());
     names.any(|name| code.contains(name.trim_end_matches('s')))
