@@ -34,6 +34,8 @@ async fn assert_verdict(query: &str, stock: u32, expected: &str) {
     let is_checked = list(&report, "locks")
         .iter()
         .flat_map(|lock| list(lock, "checks"))
+        // A purchase with retries may wait for longer than that experiment does.
+        .filter(|check| check["id"] != "fail-open" || !query.contains("retry="))
         .all(|check| check["status"] != "not-checked" && check["status"] != "unclear");
     assert_eq!(
         (verdict(&report), &*lock_faults(&report), is_checked),
