@@ -4,6 +4,7 @@ mod docs_pages;
 mod event_streams;
 mod lessons;
 mod live_page;
+mod mistakes;
 mod pages;
 mod product_pages;
 mod race_commands;

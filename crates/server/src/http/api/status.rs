@@ -30,7 +30,7 @@ use locklab_api::{
         problem::{Problem, Responses, describe_responses},
     },
 };
-use locklab_locks::step::Step;
+use locklab_locks::{mistake::Mistake, step::Step};
 use locklab_shop::{
     backends::BackendStatus,
     strategy::{
@@ -67,6 +67,8 @@ pub struct StrategyReply {
     extends_leases: bool,
     /// The steps of a purchase, in order.
     steps: &'static [Step],
+    /// The values of `mistake=` that apply to the strategy.
+    mistakes: Vec<Mistake>,
 }
 
 /// Lists the strategies.
@@ -98,6 +100,7 @@ pub async fn strategies(State(app): State<Arc<App>>, headers: HeaderMap) -> Resp
             sells_carts: row.sells_carts,
             extends_leases: row.extends_leases,
             steps: row.steps,
+            mistakes: row.mistakes().collect(),
         }
     });
     Json(StrategiesReply { strategies: strategies.collect() }).into_response()

@@ -98,6 +98,7 @@ topics! {
     }
     "See locks fail" {
         "how-locks-fail.md": "Races, SETNX, lease expiry, pauses, deadlocks, retries and Redlock.",
+        "mistakes.md": "How a correct lock is misused: fail open, early release, the wrong key.",
         "watching.md": "A demo for a class or a talk, with k6 and live charts.",
         "failover.md": "How a failover loses locks and sales.",
         "experiments.md": "Reproduce each failure with one command.",

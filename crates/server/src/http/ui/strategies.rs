@@ -180,6 +180,15 @@ fn entry(row: &Strategy, unavailable: Option<&str>, requires_token: bool) -> Mar
                     dt { "Guarantee" } dd { (prose(row.expected.description())) }
                     dt { "Protocol" } dd { (prose(row.summary)) }
                     dt { "Failure modes" } dd { (prose(row.fails)) }
+                    @if row.has_lock() {
+                        dt { "Mistakes to try" }
+                        dd {
+                            @for (index, mistake) in row.mistakes().enumerate() {
+                                @if index > 0 { ", " }
+                                a href={ "/docs/mistakes.md#" (mistake.name()) } { (mistake.name()) }
+                            }
+                        }
+                    }
                     dt { "Data store" } dd { code { (row.store.name()) } }
                     @if let Some(reason) = unavailable {
                         dt { "Not available" } dd.away { (ui::flags(reason)) }
