@@ -62,7 +62,7 @@ groups:
           summary: '{{ $labels.lock }} oversold'
           description: >-
             lock={{ $labels.lock }} oversold by about {{ printf "%.0f" $value }} on {{ $labels.instance }} in the
-            last 5 minutes. This strategy guarantees no overselling.
+            last 5 minutes. Used correctly, this strategy does not oversell.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#oversold
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -91,7 +91,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.lock }} broke mutual exclusion'
+          summary: 'Critical sections overlapped under {{ $labels.lock }}'
           description: >-
             Critical sections overlapped under lock={{ $labels.lock }} on {{ $labels.instance }} (about
             {{ printf "%.0f" $value }} in the last 5 minutes). Only the lock protects the stock, so two requests can
@@ -106,10 +106,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.lock }} broke mutual exclusion, but the data store protects the stock'
+          summary: 'Critical sections overlapped under {{ $labels.lock }}, whose data store checks writes'
           description: >-
             Critical sections overlapped under lock={{ $labels.lock }} on {{ $labels.instance }} (about
-            {{ printf "%.0f" $value }} in the last 5 minutes). The data store rejects invalid writes.
+            {{ printf "%.0f" $value }} in the last 5 minutes). The stock is correct unless Oversold or LostUpdates
+            fires too.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -164,6 +165,24 @@ groups:
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#ttlviolations
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 
+      # Names the cause of the alerts above. It does not silence them, because the oversell is real.
+      - alert: LockMisused
+        expr: |
+          locklab_mistakes_total > 0
+            and on (job, instance) time() - process_start_time_seconds < 300
+          or
+          increase(locklab_mistakes_total[5m]) > 0
+        keep_firing_for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Purchases misused {{ $labels.lock }} with mistake={{ $labels.mistake }}'
+          description: >-
+            Purchases ran with lock={{ $labels.lock }} and mistake={{ $labels.mistake }} on {{ $labels.instance }}.
+            They can oversell although the lock service works.
+          runbook_url: http://127.0.0.1:8080/docs/alerts.md#lockmisused
+          dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
+
       - alert: FencingRejections
         expr: |
           locklab_fencing_rejections_total > 0
@@ -176,7 +195,7 @@ groups:
           summary: 'The data store rejected stale {{ $labels.lock }} holders'
           description: >-
             The data store rejected writes with stale fencing tokens under lock={{ $labels.lock }} on
-            {{ $labels.instance }} (about {{ printf "%.0f" $value }} in the last 5 minutes). Fencing kept the stock
-            correct.
+            {{ $labels.instance }} (about {{ printf "%.0f" $value }} in the last 5 minutes). Those writes changed
+            nothing.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#fencingrejections
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}

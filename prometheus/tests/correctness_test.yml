@@ -21,7 +21,7 @@ tests:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
               summary: 'safe oversold'
-              description: 'lock=safe oversold by about 7 on a:8080 in the last 5 minutes. This strategy guarantees no overselling.'
+              description: 'lock=safe oversold by about 7 on a:8080 in the last 5 minutes. Used correctly, this strategy does not oversell.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - {eval_time: 10s, alertname: UnsafeStrategyOversold}
@@ -31,7 +31,7 @@ tests:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
               summary: 'safe oversold'
-              description: 'lock=safe oversold by about 7 on a:8080 in the last 5 minutes. This strategy guarantees no overselling.'
+              description: 'lock=safe oversold by about 7 on a:8080 in the last 5 minutes. Used correctly, this strategy does not oversell.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - {eval_time: 615s, alertname: Oversold}
@@ -57,19 +57,19 @@ tests:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: atomic}
             exp_annotations:
               summary: 'atomic oversold'
-              description: 'lock=atomic oversold by about 1 on a:8080 in the last 5 minutes. This strategy guarantees no overselling.'
+              description: 'lock=atomic oversold by about 1 on a:8080 in the last 5 minutes. Used correctly, this strategy does not oversell.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=atomic'
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
               summary: 'fenced oversold'
-              description: 'lock=fenced oversold by about 1 on a:8080 in the last 5 minutes. This strategy guarantees no overselling.'
+              description: 'lock=fenced oversold by about 1 on a:8080 in the last 5 minutes. Used correctly, this strategy does not oversell.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: watchdog}
             exp_annotations:
               summary: 'watchdog oversold'
-              description: 'lock=watchdog oversold by about 1 on a:8080 in the last 5 minutes. This strategy guarantees no overselling.'
+              description: 'lock=watchdog oversold by about 1 on a:8080 in the last 5 minutes. Used correctly, this strategy does not oversell.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=watchdog'
       - {eval_time: 10s, alertname: UnsafeStrategyOversold}
@@ -137,7 +137,7 @@ tests:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: new}
             exp_annotations:
               summary: 'new oversold'
-              description: 'lock=new oversold by about 1 on a:8080 in the last 5 minutes. This strategy guarantees no overselling.'
+              description: 'lock=new oversold by about 1 on a:8080 in the last 5 minutes. Used correctly, this strategy does not oversell.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=new'
       - {eval_time: 10s, alertname: UnsafeStrategyOversold}
@@ -160,7 +160,7 @@ tests:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: mutex}
             exp_annotations:
               summary: 'mutex oversold'
-              description: 'lock=mutex oversold by about 1 on a:8080 in the last 5 minutes. This strategy guarantees no overselling.'
+              description: 'lock=mutex oversold by about 1 on a:8080 in the last 5 minutes. Used correctly, this strategy does not oversell.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=mutex'
       - {eval_time: 10s, alertname: UnsafeStrategyOversold}
@@ -178,7 +178,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: mutex}
             exp_annotations:
-              summary: 'mutex broke mutual exclusion'
+              summary: 'Critical sections overlapped under mutex'
               description: 'Critical sections overlapped under lock=mutex on a:8080 (about 1 in the last 5 minutes). Only the lock protects the stock, so two requests can sell the same unit.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=mutex'
@@ -211,7 +211,7 @@ tests:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
               summary: 'safe oversold'
-              description: 'lock=safe oversold by about 1 on a:8080 in the last 5 minutes. This strategy guarantees no overselling.'
+              description: 'lock=safe oversold by about 1 on a:8080 in the last 5 minutes. Used correctly, this strategy does not oversell.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 200s
@@ -244,7 +244,7 @@ tests:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: mutex}
             exp_annotations:
               summary: 'mutex oversold'
-              description: 'lock=mutex oversold by about 1 on a:8080 in the last 5 minutes. This strategy guarantees no overselling.'
+              description: 'lock=mutex oversold by about 1 on a:8080 in the last 5 minutes. Used correctly, this strategy does not oversell.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=mutex'
       - eval_time: 350s
@@ -261,7 +261,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: mutex}
             exp_annotations:
-              summary: 'mutex broke mutual exclusion'
+              summary: 'Critical sections overlapped under mutex'
               description: 'Critical sections overlapped under lock=mutex on a:8080 (about 1 in the last 5 minutes). Only the lock protects the stock, so two requests can sell the same unit.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=mutex'
@@ -286,13 +286,13 @@ tests:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: mutex}
             exp_annotations:
               summary: 'mutex oversold'
-              description: 'lock=mutex oversold by about 1 on a:8080 in the last 5 minutes. This strategy guarantees no overselling.'
+              description: 'lock=mutex oversold by about 1 on a:8080 in the last 5 minutes. Used correctly, this strategy does not oversell.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=mutex'
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: none}
             exp_annotations:
               summary: 'none oversold'
-              description: 'lock=none oversold by about 1 on a:8080 in the last 5 minutes. This strategy guarantees no overselling.'
+              description: 'lock=none oversold by about 1 on a:8080 in the last 5 minutes. Used correctly, this strategy does not oversell.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=none'
       - eval_time: 350s
@@ -300,7 +300,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
-              summary: 'fenced broke mutual exclusion'
+              summary: 'Critical sections overlapped under fenced'
               description: 'Critical sections overlapped under lock=fenced on a:8080 (about 1 in the last 5 minutes). Only the lock protects the stock, so two requests can sell the same unit.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
@@ -341,8 +341,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
-              summary: 'fenced broke mutual exclusion, but the data store protects the stock'
-              description: 'Critical sections overlapped under lock=fenced on a:8080 (about 1 in the last 5 minutes). The data store rejects invalid writes.'
+              summary: 'Critical sections overlapped under fenced, whose data store checks writes'
+              description: 'Critical sections overlapped under lock=fenced on a:8080 (about 1 in the last 5 minutes). The stock is correct unless Oversold or LostUpdates fires too.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
       - eval_time: 30s
@@ -367,8 +367,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
-              summary: 'fenced broke mutual exclusion, but the data store protects the stock'
-              description: 'Critical sections overlapped under lock=fenced on a:8080 (about 1 in the last 5 minutes). The data store rejects invalid writes.'
+              summary: 'Critical sections overlapped under fenced, whose data store checks writes'
+              description: 'Critical sections overlapped under lock=fenced on a:8080 (about 1 in the last 5 minutes). The stock is correct unless Oversold or LostUpdates fires too.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
 
@@ -392,7 +392,7 @@ tests:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
               summary: 'safe oversold'
-              description: 'lock=safe oversold by about 1 on a:8080 in the last 5 minutes. This strategy guarantees no overselling.'
+              description: 'lock=safe oversold by about 1 on a:8080 in the last 5 minutes. Used correctly, this strategy does not oversell.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 5s
@@ -409,7 +409,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'safe broke mutual exclusion'
+              summary: 'Critical sections overlapped under safe'
               description: 'Critical sections overlapped under lock=safe on a:8080 (about 1 in the last 5 minutes). Only the lock protects the stock, so two requests can sell the same unit.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
@@ -519,26 +519,26 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'safe broke mutual exclusion'
+              summary: 'Critical sections overlapped under safe'
               description: 'Critical sections overlapped under lock=safe on a:8080 (about 3 in the last 5 minutes). Only the lock protects the stock, so two requests can sell the same unit.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: mysql-lock}
             exp_annotations:
-              summary: 'mysql-lock broke mutual exclusion'
+              summary: 'Critical sections overlapped under mysql-lock'
               description: 'Critical sections overlapped under lock=mysql-lock on a:8080 (about 3 in the last 5 minutes). Only the lock protects the stock, so two requests can sell the same unit.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=mysql-lock'
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
-              summary: 'fenced broke mutual exclusion, but the data store protects the stock'
-              description: 'Critical sections overlapped under lock=fenced on a:8080 (about 1 in the last 5 minutes). The data store rejects invalid writes.'
+              summary: 'Critical sections overlapped under fenced, whose data store checks writes'
+              description: 'Critical sections overlapped under lock=fenced on a:8080 (about 1 in the last 5 minutes). The stock is correct unless Oversold or LostUpdates fires too.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: layered}
             exp_annotations:
-              summary: 'layered broke mutual exclusion, but the data store protects the stock'
-              description: 'Critical sections overlapped under lock=layered on a:8080 (about 1 in the last 5 minutes). The data store rejects invalid writes.'
+              summary: 'Critical sections overlapped under layered, whose data store checks writes'
+              description: 'Critical sections overlapped under lock=layered on a:8080 (about 1 in the last 5 minutes). The stock is correct unless Oversold or LostUpdates fires too.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=layered'
       - eval_time: 500s
@@ -546,13 +546,13 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'safe broke mutual exclusion'
+              summary: 'Critical sections overlapped under safe'
               description: 'Critical sections overlapped under lock=safe on a:8080 (about 3 in the last 5 minutes). Only the lock protects the stock, so two requests can sell the same unit.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: mysql-lock}
             exp_annotations:
-              summary: 'mysql-lock broke mutual exclusion'
+              summary: 'Critical sections overlapped under mysql-lock'
               description: 'Critical sections overlapped under lock=mysql-lock on a:8080 (about 3 in the last 5 minutes). Only the lock protects the stock, so two requests can sell the same unit.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#mutualexclusionbroken'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=mysql-lock'
@@ -739,7 +739,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
               summary: 'The data store rejected stale fenced holders'
-              description: 'The data store rejected writes with stale fencing tokens under lock=fenced on a:8080 (about 1 in the last 5 minutes). Fencing kept the stock correct.'
+              description: 'The data store rejected writes with stale fencing tokens under lock=fenced on a:8080 (about 1 in the last 5 minutes). Those writes changed nothing.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#fencingrejections'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
       - eval_time: 200s
@@ -748,7 +748,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
               summary: 'The data store rejected stale fenced holders'
-              description: 'The data store rejected writes with stale fencing tokens under lock=fenced on a:8080 (about 1 in the last 5 minutes). Fencing kept the stock correct.'
+              description: 'The data store rejected writes with stale fencing tokens under lock=fenced on a:8080 (about 1 in the last 5 minutes). Those writes changed nothing.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#fencingrejections'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
       - {eval_time: 320s, alertname: FencingRejections}
@@ -766,3 +766,30 @@ tests:
         expr: 'count by (alertname, zone) (ALERTS{alertstate="firing", severity="critical"})'
         exp_samples:
           - {labels: '{alertname="TtlViolations", zone="new"}', value: 1}
+
+  - name: a mistake is named for as long as its oversell, also if it came before the first scrape
+    interval: 1s
+    input_series:
+      - {series: 'process_start_time_seconds{job="locklab", instance="a:8080"}', values: '-100000x700'}
+      - {series: 'process_start_time_seconds{job="locklab", instance="b:8080"}', values: '_x10 9x700'}
+      - {series: 'locklab_mistakes_total{job="locklab", instance="a:8080", lock="fenced", mistake="wrong-key"}', values: '0x9 7x700'}
+      - {series: 'locklab_mistakes_total{job="locklab", instance="a:8080", lock="fenced", mistake="fail-open"}', values: '3x700'}
+      - {series: 'locklab_mistakes_total{job="locklab", instance="b:8080", lock="fenced", mistake="fail-open"}', values: '_x10 3x700'}
+    alert_rule_test:
+      - {eval_time: 9s, alertname: LockMisused}
+      - eval_time: 500s
+        alertname: LockMisused
+        exp_alerts:
+          - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: fenced, mistake: wrong-key}
+            exp_annotations:
+              summary: 'Purchases misused fenced with mistake=wrong-key'
+              description: 'Purchases ran with lock=fenced and mistake=wrong-key on a:8080. They can oversell although the lock service works.'
+              runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#lockmisused'
+              dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
+          - exp_labels: {severity: warning, job: locklab, instance: 'b:8080', lock: fenced, mistake: fail-open}
+            exp_annotations:
+              summary: 'Purchases misused fenced with mistake=fail-open'
+              description: 'Purchases ran with lock=fenced and mistake=fail-open on b:8080. They can oversell although the lock service works.'
+              runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#lockmisused'
+              dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
+      - {eval_time: 615s, alertname: LockMisused}

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use enum_map::EnumMap;
 use strum::VariantArray;
 
-use locklab_locks::{clients::metrics as clients, fault, metrics::Definition};
+use locklab_locks::{clients::metrics as clients, fault, metrics::Definition, mistake::Mistake};
 use locklab_shop::{metrics::definitions as def, outcome::Outcome, strategy::StrategyId};
 
 /// Puts the value of a series where it belongs.
@@ -46,6 +46,11 @@ const STRATEGY_METRICS: &[(&Definition, Read<Counts>)] = &[
     (&def::LOCK_TTL_VIOLATIONS, |it, _, value| it.violations += value),
     (&def::UNITS_OVERSOLD, |it, _, value| it.oversold += value),
     (&def::LOST_UPDATES, |it, _, value| it.lost_updates += value),
+    (&def::MISTAKES, |it, labels, value| {
+        if let Ok(mistake) = labels.get("mistake").parse() {
+            *it.mistakes.entry(mistake).or_default() += value;
+        }
+    }),
     (&def::LOCK_WAIT, |it, labels, value| it.wait.read(labels, value)),
     (&def::LOCK_HOLD, |it, labels, value| it.hold.read(labels, value)),
     (&def::LOCK_HOLD_TTL_RATIO, |it, labels, value| it.age.read(labels, value)),
@@ -136,6 +141,8 @@ pub struct Counts {
     pub oversold: f64,
     /// Units that others had sold, and that a write put back into the stock.
     pub lost_updates: f64,
+    /// Purchases that misused the lock. No count is 0.
+    pub mistakes: BTreeMap<Mistake, f64>,
     /// How long buyers waited for the lock, in seconds.
     pub wait: Buckets,
     /// How long buyers held the lock, in seconds.
@@ -157,6 +164,10 @@ impl Counts {
         for (sum, delta) in self.numbers().into_iter().zip(other.clone().numbers()) {
             *sum += factor * *delta;
         }
+        for (mistake, count) in &other.mistakes {
+            *self.mistakes.entry(*mistake).or_default() += factor * count;
+        }
+        self.mistakes.retain(|_, count| *count > 0.0);
         self.wait.merge(&other.wait, factor);
         self.hold.merge(&other.hold, factor);
         self.age.merge(&other.age, factor);
@@ -172,7 +183,9 @@ impl Counts {
     }
 
     fn is_empty(&self) -> bool {
-        self.all() == 0.0 && self.clone().numbers().into_iter().all(|it| *it == 0.0)
+        self.all() == 0.0
+            && self.mistakes.is_empty()
+            && self.clone().numbers().into_iter().all(|it| *it == 0.0)
     }
 }
 

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::support::{binary::list, locklab_server::Server};
+use crate::support::{binary::list, locklab_server::Server, polling::until};
 
 #[tokio::test]
 async fn strategies_list_their_mistakes() {
@@ -14,4 +14,26 @@ async fn strategies_list_their_mistakes() {
     assert_eq!(*mistakes("safe"), json!(all));
     assert_eq!(*mistakes("etcd"), json!(all[..4]));
     assert_eq!(*mistakes("atomic"), json!([]));
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn live_pages_name_the_mistake_behind_an_oversell() {
+    let server = Server::start(&[]);
+    let shows = async |path: &str, text: &str| {
+        until(text, async || server.get(path).await.text.contains(text)).await;
+    };
+    server.reset("p", 1).await;
+    server.race_overlapping(2, "product=p&lock=fenced&ttl=60s&mistake=wrong-key").await;
+    let oversell = "oversold 1 unit (misused with <code>mistake=wrong-key</code>)";
+    shows("/live", oversell).await;
+    shows("/problems", oversell).await;
+    shows("/problems", "was misused by 2 purchases").await;
+    shows("/problems", "Lock the data that you change.").await;
+
+    // A later purchase does not inherit the mistake.
+    server.post("/live/clear").await.with_status(204);
+    server.post("/purchase?lock=fenced&ttl=60s").await.assert_outcome("sold");
+    shows("/live", " sold, 0 oversold</span>").await;
 }

@@ -25,10 +25,11 @@ use locklab_shop::{backends::Backends, strategy::table::STRATEGIES};
 const FULLNESS_THRESHOLD: f64 = 0.8;
 
 /// The alerts that this page evaluates, and their conditions.
-const CHECKS: [(&str, &str); 9] = [
+const CHECKS: [(&str, &str); 10] = [
     ("Oversold", "a supposedly safe strategy oversells"),
     ("LostUpdates", "a supposedly safe strategy overwrites a sale"),
     ("TtlViolations", "a lock expires before the work finishes"),
+    ("LockMisused", "a purchase uses its lock in the wrong way"),
     ("LockStuck", "a lock that is never released blocks a product"),
     ("HoldNearTtl", "locks are held for most of their TTL"),
     ("HighContention", "the lock is nearly always held"),

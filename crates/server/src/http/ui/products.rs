@@ -364,6 +364,9 @@ fn holders(tally: &Tally, history: &[Record]) -> (Vec<Record>, String) {
     let first = oversells.min_by_key(|(sold, _)| *sold).map(|(_, record)| record);
     let granted = events().filter(|(_, event)| matches!(event.kind, EventKind::Granted { .. }));
     let mut holders: Vec<(u64, &Record)> = granted.map(|(it, event)| (event.at_ns, it)).collect();
+    // An order has several grants if it locks again, or continues without its lock.
+    let mut seen = HashSet::new();
+    holders.retain(|(_, record)| seen.insert(&record.order_id));
     let all = holders.len();
     // The history is in the order in which the store got it, so its last holder is the latest one.
     let clock = first.or_else(|| Some(holders.last()?.1)).map(|it| &it.clock);

@@ -7,7 +7,10 @@ use enum_map::EnumMap;
 use maud::{Markup, html};
 use tokio::time::{Duration, Instant};
 
-use crate::http::ui::{format_thousands, live_data::time_series::TimeSeriesStore};
+use crate::http::ui::{
+    format_thousands,
+    live_data::{alert_rules::misuse_note, time_series::TimeSeriesStore},
+};
 use locklab_api::scrape::Counts;
 use locklab_report::html::prose;
 use locklab_shop::{outcome::Outcome, strategy::StrategyId};
@@ -39,7 +42,8 @@ fn runs(store: &TimeSeriesStore) -> Vec<(Instant, String)> {
     let describe = |(id, Run { ended, counts }): (StrategyId, &Run)| {
         let [sold, oversold] =
             [counts.purchases[Outcome::Sold], counts.oversold].map(format_thousands);
-        (*ended, format!("`lock={}`: {sold} sold, {oversold} oversold", id.row().name))
+        let misuse = misuse_note(counts);
+        (*ended, format!("`lock={}`: {sold} sold, {oversold} oversold{misuse}", id.row().name))
     };
     runs.filter(|(_, run)| run.counts.all() > 0.0).map(describe).collect()
 }

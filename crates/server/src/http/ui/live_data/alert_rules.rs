@@ -36,7 +36,7 @@ pub struct Alert {
 /// The most serious comes first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Severity {
-    /// A strategy violated its guarantee, or cannot sell.
+    /// A strategy that is meant to be safe corrupted the stock, or a strategy cannot sell.
     Critical,
     /// Something is slow or may fail soon, or a strategy was used beyond its guarantee.
     Warning,
@@ -61,7 +61,12 @@ pub fn firing_alerts(series_store: &TimeSeriesStore) -> Vec<Alert> {
     let races = series_store.totals_if(LONG_WINDOW, |is_race| is_race).into_iter();
     let races = races.filter(|(_, counts)| counts.oversold > 0.0).map(|(id, counts)| Alert {
         alert: if id.row().is_safe_on_many() { "Oversold" } else { "UnsafeStrategyOversold" },
-        what: format!("`lock={}` oversold {} in a race", id.row().name, units(&counts)),
+        what: format!(
+            "`lock={}` oversold {} in a race{}",
+            id.row().name,
+            units(&counts),
+            misuse_note(&counts)
+        ),
         fix: "Demo races fail on purpose, so this oversell is not a problem.",
         severity: Severity::Expected,
     });
@@ -72,7 +77,13 @@ fn units(counts: &Counts) -> String {
     counted(counts.oversold as u64, "unit", "units")
 }
 
-/// Finds oversells, lost updates and TTL violations.
+/// Names the mistakes of these purchases, as a suffix. Empty if there were none.
+pub fn misuse_note(counts: &Counts) -> String {
+    let names = Vec::from_iter(counts.mistakes.keys().map(|it| format!("`mistake={}`", it.name())));
+    if names.is_empty() { String::new() } else { format!(" (misused with {})", names.join(", ")) }
+}
+
+/// Finds oversells, lost updates, TTL violations and misused locks.
 fn safety_alerts(strategy: &Strategy, counts: &Counts) -> Vec<Alert> {
     let mut alerts = Vec::new();
     let mut add = |alert, count: f64, finding: String, fix, severity| {
@@ -82,11 +93,20 @@ fn safety_alerts(strategy: &Strategy, counts: &Counts) -> Vec<Alert> {
         }
     };
     let oversold = format!("oversold {}", units(counts));
+    let misuse = misuse_note(counts);
     // Each holder that outlasts its TTL explains one stale write. Any more damage has another cause.
     let is_beyond_guarantee = strategy.expected == Expected::ExactWithinTtl
         && counts.oversold.max(counts.lost_updates) <= counts.age.above(1.0);
     if strategy.is_safe_on_many() {
-        let (cause, fix, severity) = if is_beyond_guarantee {
+        let (cause, fix, severity) = if !misuse.is_empty() {
+            let fix = "A lock protects only code that uses it correctly. LockMisused has the fix.";
+            let has_expired = counts.age.above(1.0) > 0.0;
+            (
+                if has_expired { ", and some work outlasted the TTL" } else { "" },
+                fix,
+                Severity::Critical,
+            )
+        } else if is_beyond_guarantee {
             let fix = "This strategy is correct only within its TTL. Use `lock=watchdog` or \
                 `lock=fenced`, or raise the TTL.";
             (", because the work outlasted the TTL", fix, Severity::Warning)
@@ -94,12 +114,21 @@ fn safety_alerts(strategy: &Strategy, counts: &Counts) -> Vec<Alert> {
             let fix = "Stop selling. Do not reset the product, because that erases the evidence.";
             ("", fix, Severity::Critical)
         };
-        add("Oversold", counts.oversold, oversold + cause, fix, severity);
+        add("Oversold", counts.oversold, oversold + &misuse + cause, fix, severity);
         let lost = format!("lost {}", counted(counts.lost_updates as u64, "update", "updates"));
-        add("LostUpdates", counts.lost_updates, lost + cause, fix, severity);
+        add("LostUpdates", counts.lost_updates, lost + &misuse + cause, fix, severity);
     } else {
         let fix = "This strategy is unsafe by design, so this does not count as a problem.";
-        add("UnsafeStrategyOversold", counts.oversold, oversold, fix, Severity::Expected);
+        add("UnsafeStrategyOversold", counts.oversold, oversold + &misuse, fix, Severity::Expected);
+    }
+    for (mistake, &count) in &counts.mistakes {
+        let finding = format!(
+            "was misused by {}. With `mistake={}`, a purchase {}",
+            counted(count as u64, "purchase", "purchases"),
+            mistake.name(),
+            mistake.description()
+        );
+        add("LockMisused", count, finding, mistake.fix(), Severity::Warning);
     }
     let leases = counted(counts.violations as u64, "lease", "leases");
     let finding = format!("let {leases} expire before the work finished");
@@ -156,6 +185,7 @@ mod tests {
             ("UnsafeStrategyOversold", "locklab_units_oversold:increase5m > 0".to_owned()),
             ("LostUpdates", "locklab_lost_updates:increase5m > 0".to_owned()),
             ("TtlViolations", "locklab_lock_ttl_violations:increase5m > 0".to_owned()),
+            ("LockMisused", "increase(locklab_mistakes_total[5m]) > 0".to_owned()),
             ("LockStuck", "(locklab_locks_stuck) > 0".to_owned()),
             ("HighContention", format!("ratio_rate1m > {CONTENTION_THRESHOLD}")),
             (
