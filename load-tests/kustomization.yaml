@@ -42,6 +42,7 @@ configMapGenerator:
       - lib/junit.js
       - lib/load-flags.js
       - lib/metrics.js
+      - lib/mistakes.js
       - lib/paths.js
       - lib/placeholders.js
       - lib/policies.js

@@ -6,6 +6,7 @@ import { milliseconds, oneOf, serverDuration, text, wholeNumber } from './lib/co
 import { guarded } from './lib/errors.js';
 import { registerOptions } from './lib/load-flags.js';
 import { allOf, countPurchase, everyVu, reportOnly } from './lib/metrics.js';
+import { MISTAKES, chosenMistake, countRecordedOverlaps, countRejectedWrites, requireMistake } from './lib/mistakes.js';
 import { POLICIES } from './lib/policies.js';
 import { closeProducts, openProducts, ownStock, productThresholds, requireCommonProduct } from './lib/products.js';
 import { CLIENTS_MAX, joinRace, raceLoad, raceStart, requireRaceLoad } from './lib/race-load.js';
@@ -14,19 +15,20 @@ import { runOptions } from './lib/run.js';
 import { requireStrategy } from './lib/strategies.js';
 
 const LOCK = text('LOCK', 'safe');
+const MISTAKE = chosenMistake();
 const VUS = wholeNumber('VUS', 50, 2, CLIENTS_MAX);
 const STOCK = ownStock(1);
 // Without a lock, the work takes so long that others read the stock meanwhile, however slowly the
 // buyers come: it is to oversell each time.
-const DELAY = serverDuration('DELAY', LOCK === 'none' ? '250ms' : undefined);
-const RETRY = oneOf('RETRY', POLICIES, 'none');
+const DELAY = serverDuration('DELAY', LOCK === 'none' ? '250ms' : MISTAKES[MISTAKE]?.delay);
+const RETRY = oneOf('RETRY', POLICIES, MISTAKES[MISTAKE]?.retry ?? 'none');
 const RETRYING = RETRY === 'none' ? {} : {
   retry: RETRY,
   ...patience({
     waitMs: milliseconds('WAIT', '30s'), baseMs: milliseconds('BASE', '5ms'), capMs: milliseconds('CAP', '100ms'),
   }),
 };
-const ORDER = makeOrder({ lock_strategy: LOCK, delay: DELAY, ttl: serverDuration('TTL'), ...RETRYING });
+const ORDER = makeOrder({ lock_strategy: LOCK, mistake: MISTAKE, delay: DELAY, ttl: serverDuration('TTL'), ...RETRYING });
 
 export const options = {
   ...runOptions(1),
@@ -44,14 +46,15 @@ export const options = {
       // all of it.
       units_sold: [STOCK === 1 ? 'count==1' : 'count>0'],
     }),
-  }, overlapThresholds(LOCK)),
+  }, overlapThresholds(LOCK, MISTAKE)),
 };
 registerOptions(options, { followsScenario: true, followsVus: true });
 
 // Reset: put a new product on sale.
 export function setup() {
   const load = requireRaceLoad(VUS);
-  requireStrategy(LOCK);
+  const strategy = requireStrategy(LOCK);
+  if (MISTAKE) requireMistake(strategy, MISTAKE);
   requireCommonProduct();
   const [product] = openProducts(1, STOCK, LOCK);
   return { product, load, startAt: raceStart(load) };
@@ -60,15 +63,18 @@ export function setup() {
 // Purchase: all clients start at the same instant.
 export default guarded(function buy({ product, load, startAt }) {
   joinRace(load, startAt, (clients) => {
-    purchaseConcurrently(ORDER, product, clients).forEach((receipt) => countPurchase(ORDER, receipt));
+    const receipts = purchaseConcurrently(ORDER, product, clients);
+    receipts.forEach((receipt) => countPurchase(ORDER, receipt));
+    if (MISTAKE) countRejectedWrites(receipts, MISTAKE);
   });
 });
 
 // Audit: the thresholds judge what the server recorded.
 export function teardown({ product }) {
-  closeProducts([product], LOCK, ORDER.tags);
+  const ledgers = closeProducts([product], LOCK, ORDER.tags);
+  if (MISTAKE) ledgers.forEach((ledger) => countRecordedOverlaps(ledger, LOCK));
 }
 
 export function handleSummary(data) {
-  return summaryOfRace(data, { load: raceLoad(VUS), lock: LOCK, retry: RETRY, stock: STOCK });
+  return summaryOfRace(data, { load: raceLoad(VUS), lock: LOCK, mistake: MISTAKE, retry: RETRY, stock: STOCK });
 }

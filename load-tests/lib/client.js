@@ -213,7 +213,7 @@ function problemOf(response) {
 /** One by one: k6 then builds no object from the whole body, which costs more. */
 function decided(response) {
   const receipt = {};
-  ['outcome', 'retries', 'wait_ms', 'ttl_violated', 'stock_after'].forEach((member) => {
+  ['outcome', 'retries', 'wait_ms', 'ttl_violated', 'stock_after', 'degraded'].forEach((member) => {
     receipt[member] = response.json(member);
   });
   if (typeof receipt.outcome !== 'string') {
@@ -233,6 +233,12 @@ function refusal(response) {
 /** What is left of products, and what was sold of them so far; it ends the run if one is not on sale. */
 export function readStocks(products, lock) {
   return lookAtEach('stock', products, lock);
+}
+
+/** The recorded events of a product. */
+export function readHistory(product, lock) {
+  const [{ body }] = look('history', [productPath(product, lock)]);
+  return (body || '').split('\n').filter(Boolean).map((line) => JSON.parse(line));
 }
 
 /** The verdict over what happened so far. */

@@ -15,7 +15,7 @@ export function withoutSecrets(url) {
 /** The variables that only some scripts use. The environment has others, which are not meant for k6. */
 const VARIABLES = [
   'BASE', 'BODY', 'CAP', 'COUNT_FIELD', 'COUNT_HEADERS', 'COUNT_URL', 'CRASHES', 'DELAY', 'DURATION',
-  'EXTENSIONS', 'GROWTH_FDS', 'GROWTH_MB', 'HEADERS', 'LOCK', 'LOCKS', 'MAX_RATE', 'METHOD', 'ORDER',
+  'EXTENSIONS', 'GROWTH_FDS', 'GROWTH_MB', 'HEADERS', 'LOCK', 'LOCKS', 'MAX_RATE', 'METHOD', 'MISTAKE', 'ORDER',
   'P95_MS', 'P99_MS', 'PAIRS', 'POLICIES', 'PRODUCT', 'PRODUCTS', 'RATE', 'REJECTED_STATUS', 'RETRY',
   'SETTLE', 'SLACK', 'SLOW_MAX', 'SLOW_MS', 'SOLD_BODY', 'SOLD_LOCATION', 'SOLD_STATUS', 'SPIKE_RATE',
   'START_AT', 'STEP', 'STOCK', 'TTL', 'URL', 'USERS_FILE', 'VUS', 'WAIT', 'WARMUP_PATH',

@@ -8,11 +8,12 @@ const QUEUED_LOCKS = new Set(['etcd', 'zookeeper', 'postgres-advisory', 'mysql-l
 
 /**
  * @param {{lock: string, retry: string}} tags The tags of the order.
- * @param {{outcome: string, retries: number}} receipt
+ * @param {{outcome: string, retries: number, degraded?: string}} receipt
  * @returns {boolean | null} Null if there is no lock, or the response cannot tell.
  */
 export function metHeldLock({ lock, retry }, receipt) {
   const isPolled = POLLED_LOCKS.has(lock) || (QUEUED_LOCKS.has(lock) && retry !== 'notify');
   if (!isPolled || retry === 'fifo') return null;
-  return receipt.retries > 0 || receipt.outcome === 'busy';
+  // With `mistake=fail-open`, a purchase continues instead of ending as `busy`.
+  return receipt.retries > 0 || receipt.outcome === 'busy' || receipt.degraded === 'the lock was busy';
 }

@@ -66,9 +66,11 @@ export function requireCommonProduct() {
   }
 }
 
-/** Counts what the ledgers say, unless others may still be buying. */
+/** Counts and returns the ledgers, unless others may still be buying. */
 export function closeProducts(names, lock, tags) {
-  if (!PRODUCT) readLedgers(names, lock).forEach((ledger) => countLedger(ledger, tags));
+  const ledgers = PRODUCT ? [] : readLedgers(names, lock);
+  ledgers.forEach((ledger) => countLedger(ledger, tags));
+  return ledgers;
 }
 
 /** What has to hold of these products, and `more` of that; nothing if that is for verdict.js to say. */

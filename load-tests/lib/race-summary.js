@@ -1,17 +1,19 @@
 // The summary of a race: what was raced, and why a run may have proved nothing.
 
-import { PRODUCT } from './config.js';
+import { LINK_URL, PRODUCT } from './config.js';
 import { factsOf, thresholdsOf } from './facts.js';
 import { loadText } from './load-flags.js';
+import { MISTAKES } from './mistakes.js';
 import { productNotes } from './products.js';
 import { raceProblem } from './race-load.js';
 import { summaryOfOne } from './summary.js';
-import { NO_OVERLAP, turnedAway } from './verdicts.js';
+import { NO_OVERLAP, salesOf, turnedAway } from './verdicts.js';
 
 /**
  * @typedef {object} Race
  * @property {object} load What `raceLoad` returned.
  * @property {string} lock
+ * @property {string} [mistake]
  * @property {string} retry
  * @property {number} [stock] Undefined with PRODUCT.
  */
@@ -21,10 +23,13 @@ const RACED = 'count>0';
 /**
  * The thresholds that prove that purchases overlapped. A race without a lock that loses no update was no race.
  * @param {string} lock
+ * @param {string} [mistake]
  * @returns {Record<string, string[]>}
  */
-export function overlapThresholds(lock) {
-  return lock === 'none' && !PRODUCT ? { lost_updates: [RACED] } : {};
+export function overlapThresholds(lock, mistake) {
+  if (PRODUCT) return {};
+  if (mistake) return { mistake_overlaps: [RACED] };
+  return lock === 'none' ? { lost_updates: [RACED] } : {};
 }
 
 /**
@@ -33,13 +38,17 @@ export function overlapThresholds(lock) {
  * @param {Race} race
  * @returns {string | undefined}
  */
-function inconclusiveReason(metrics, { load }) {
+function inconclusiveReason(metrics, { load, mistake, retry }) {
   const crossed = thresholdsOf(metrics).filter(({ ok }) => !ok);
   if (load.isRamp && factsOf(metrics).purchases > 0 && crossed.some(({ metric }) => metric === 'vus_done')) {
     return 'a second client never bought. Raise the --stage target, or hold it for a second stage';
   }
   if (crossed.every(({ metric, threshold }) => metric === 'lost_updates' && threshold === RACED)) {
     return `${NO_OVERLAP}. Raise DELAY`;
+  }
+  if (crossed.every(({ metric }) => metric === 'mistake_overlaps')) {
+    return `the records show no overlap that puts mistake=${mistake} to the test. ` +
+      `${retry === MISTAKES[mistake].retry ? 'Raise DELAY or VUS' : 'Omit RETRY'}`;
   }
   return undefined;
 }
@@ -49,8 +58,9 @@ function inconclusiveReason(metrics, { load }) {
  * @param {Race} race
  * @returns {string[]}
  */
-function notesOf(metrics, { load, lock, retry }) {
+function notesOf(metrics, { load, lock, mistake, retry }) {
   const notes = [];
+  if (mistake) notes.push(`The mistake, its fix, and the locks that survive it: ${LINK_URL}/docs/mistakes.md#${mistake}`);
   if (load.isRamp) notes.push('The sale opened when the second client arrived.');
   if (turnedAway(factsOf(metrics)) > 0) {
     notes.push(retry === 'none' ? 'With RETRY=jitter, buyers retry instead of giving up.'
@@ -65,12 +75,17 @@ function notesOf(metrics, { load, lock, retry }) {
  * @returns {Record<string, string>}
  */
 export function summaryOfRace(data, race) {
-  const { load, lock, retry, stock } = race;
+  const { load, lock, mistake, retry, stock } = race;
   const conditions = [loadText(load), PRODUCT ? `product ${PRODUCT}` : `${stock} in stock`];
   if (retry !== 'none') conditions.push(`retry=${retry}`);
+  if (mistake) conditions.push(`mistake=${mistake}`);
+  const misuse = mistake ? `, with mistake=${mistake}` : '';
   return summaryOfOne(data, {
     experiment: `oversell-test: ${conditions.join(', ')}`,
     lock,
+    facts: { mistake },
+    passed: () => salesOf(data.metrics) + misuse,
+    failed: (reasons) => reasons + misuse,
     product: data.setup_data?.product,
     abortCause: raceProblem(load),
     inconclusive: () => inconclusiveReason(data.metrics, race),

@@ -40,8 +40,9 @@ const REASONS = {
 export function reasonsOf(crossed, metrics) {
   const { ledger } = factsOf(metrics);
   const order = Object.keys(REASONS);
-  // Too few lost updates are a script's reason for INCONCLUSIVE, and never one for FAIL.
-  const all = crossed.filter(({ metric, value }) => metric !== 'lost_updates' || value).map(({ metric, threshold, value }) => {
+  // Too few lost updates or overlaps are a script's reason for INCONCLUSIVE, and never one for FAIL.
+  const isReason = ({ metric, value }) => !['lost_updates', 'mistake_overlaps'].includes(metric) || value;
+  const all = crossed.filter(isReason).map(({ metric, threshold, value }) => {
     const [, name, tags] = metric.match(/^(\w+)(?:\{(.*)\})?$/);
     if (!REASONS[name]) {
       return { name, rank: order.length, text: `${metric} is ${cellOf(value)}, expected ${threshold}` };

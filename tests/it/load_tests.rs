@@ -10,6 +10,7 @@ mod distributed;
 mod failover;
 mod k6_invocation;
 mod load_flags;
+mod mistakes;
 mod negative_controls;
 mod purchase_gate;
 mod small_shop;
