@@ -14,6 +14,7 @@ use tokio::time::Duration;
 
 use locklab_locks::{
     duration::{self, BareUnit},
+    mistake::Mistake,
     wait::RetryPolicy,
 };
 use locklab_shop::{
@@ -125,6 +126,12 @@ pub(super) fn strategy() -> impl TypedValueParser<Value = StrategyId> {
 pub(super) fn policy() -> impl TypedValueParser<Value = RetryPolicy> {
     let names = RetryPolicy::VARIANTS.iter().map(|policy| policy.name());
     PossibleValuesParser::new(names).try_map(|name| name.parse::<RetryPolicy>())
+}
+
+/// Parses a way to misuse a lock.
+pub(super) fn mistake() -> impl TypedValueParser<Value = Mistake> {
+    let names = Mistake::VARIANTS.iter().map(|mistake| mistake.name());
+    PossibleValuesParser::new(names).try_map(|name| name.parse::<Mistake>())
 }
 
 /// Parses a number of processes.

@@ -12,10 +12,11 @@ use tokio::time::Duration;
 use super::{
     output::OutputArgs,
     parsers::{
-        each_once, policy, processes, random, seed, strategy, ttl, units, work, work_in_micros,
+        each_once, mistake, policy, processes, random, seed, strategy, ttl, units, work,
+        work_in_micros,
     },
 };
-use locklab_locks::wait::RetryPolicy;
+use locklab_locks::{mistake::Mistake, wait::RetryPolicy};
 use locklab_shop::{number, strategy::StrategyId};
 
 /// The largest number of buyers in a race.
@@ -81,8 +82,15 @@ pub struct OversellArgs {
     pub ttl: Duration,
 
     /// Retry policy for a client that finds the lock already held
-    #[arg(long, default_value = "none", value_parser = policy())]
+    #[arg(long, default_value = "none", value_parser = policy(),
+          default_value_if("mistake", "read-before-lock", "notify"),
+          default_value_if("mistake", "early-release", "notify"))]
     pub retry: RetryPolicy,
+
+    /// Misuse the lock in this way. Needs a lock, such as --lock safe. With read-before-lock and
+    /// early-release, --retry defaults to notify, because only a client that waits shows them
+    #[arg(long, value_parser = mistake(), conflicts_with = "all")]
+    pub mistake: Option<Mistake>,
 
     /// Read the stock without FOR UPDATE, to show that a transaction alone oversells. Needs --lock
     /// postgres-row or mysql-row

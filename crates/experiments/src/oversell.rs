@@ -19,6 +19,7 @@ use super::{
 use locklab_cli::{Expect, OversellArgs};
 use locklab_locks::{
     fault::{Action, Fault},
+    mistake::Mistake,
     step::Step,
     wait::RetryOptions,
 };
@@ -39,6 +40,9 @@ pub async fn run(context: &RunContext, args: &OversellArgs) -> Result<Report, Sc
     if args.skip_row_lock && !locks.iter().all(has_row_lock) {
         let reason = "--skip-row-lock needs --lock=postgres-row or --lock=mysql-row";
         return Err(ScenarioError::Usage(reason.to_owned()));
+    }
+    if let Some(mistake) = args.mistake {
+        require_mistake(&locks, mistake)?;
     }
     if let Some(path) = &args.output {
         output::check_output(path)?;
@@ -69,6 +73,18 @@ pub async fn run(context: &RunContext, args: &OversellArgs) -> Result<Report, Sc
     Ok(report)
 }
 
+fn require_mistake(locks: &[StrategyId], mistake: Mistake) -> Result<(), ScenarioError> {
+    let applies = |id: &StrategyId| id.row().mistakes().any(|it| it == mistake);
+    let Some(lock) = locks.iter().find(|id| !applies(id)) else { return Ok(()) };
+    let valid = Vec::from_iter(StrategyId::all().filter(applies).map(|id| id.row().name));
+    Err(ScenarioError::Usage(format!(
+        "--mistake={} does not apply to --lock={}. Use one of these locks: {}",
+        mistake.name(),
+        lock.row().name,
+        valid.join(", ")
+    )))
+}
+
 async fn sell(
     harness: &Harness,
     args: &OversellArgs,
@@ -77,13 +93,23 @@ async fn sell(
 ) -> (Part, Vec<Run>) {
     let OversellArgs { stock: units, concurrency: buyers, processes, delay: work, ttl, .. } = *args;
     let retry = RetryOptions { policy: args.retry, ..RetryOptions::default() };
-    let race =
-        Race { scenario: "oversell", lock, units, buyers, processes, work, ttl, patience: retry };
+    let race = Race {
+        scenario: "oversell",
+        lock,
+        units,
+        buyers,
+        processes,
+        work,
+        ttl,
+        patience: retry,
+        mistake: args.mistake,
+    };
     let name = lock.row().name;
     let clients = race::describe_clients(buyers, processes, ["buyer", "buyers"]);
     let stock = counted(units, "unit", "units");
     let compete = if buyers == 1 { "competes" } else { "compete" };
-    let load = format!("{clients} {compete} for {stock}. The work takes {work:?}");
+    let misuse = args.mistake.map(|it| format!("with mistake={}, ", it.name())).unwrap_or_default();
+    let load = format!("{misuse}{clients} {compete} for {stock}. The work takes {work:?}");
     let mut part = Part::new(match args.skip_row_lock {
         true => format!("{name}: without FOR UPDATE, {load}"),
         false => format!("{name}: {load}, and the lock TTL is {ttl:?}"),
@@ -110,7 +136,7 @@ async fn sell(
             (names, drawn) = name_buyers(&entries, &final_state);
             let conditions = json!({
                 "run": number, "race": races, "lock": name, "skip_row_lock": args.skip_row_lock,
-                "buyers": names,
+                "mistake": args.mistake, "buyers": names,
             });
             final_state.show(&mut part, conditions);
             Ok((entries, final_state))

@@ -85,6 +85,7 @@ fn race(args: &RetryArgs, policy: RetryPolicy) -> Race {
         processes,
         work: delay,
         ttl,
+        mistake: None,
         patience: RetryOptions {
             policy,
             base: BASE,

@@ -2,7 +2,11 @@
 
 use serde_json::json;
 
-use crate::support::{binary::list, locklab_server::Server, polling::until};
+use crate::support::{
+    binary::{command, list, output, text, usage_error},
+    locklab_server::Server,
+    polling::until,
+};
 
 #[tokio::test]
 async fn strategies_list_their_mistakes() {
@@ -36,4 +40,18 @@ async fn live_pages_name_the_mistake_behind_an_oversell() {
     server.post("/live/clear").await.with_status(204);
     server.post("/purchase?lock=fenced&ttl=60s").await.assert_outcome("sold");
     shows("/live", " sold, 0 oversold</span>").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn the_command_of_the_lesson_carries_its_mistake_to_child_processes() {
+    let race =
+        ["oversell", "--lock=safe", "--mistake=wrong-key", "--concurrency=4", "--work=200ms"];
+    let run = output(command(&[&race[..], &["--processes=2", "--expect=listed"]].concat())).await;
+    let printed = text(&run.stdout);
+    assert!(run.status.success() && printed.contains("OVERSOLD"), "{printed}");
+    assert!(printed.contains("with mistake=wrong-key"), "{printed}");
+    let error = usage_error(&["oversell", "--mistake=wrong-key"]);
+    assert!(error.contains("does not apply to --lock=none"), "{error}");
 }

@@ -2,9 +2,12 @@
 
 use super::race::{RACES_MAX, Race};
 use crate::{FinalState, ScenarioError};
-use locklab_locks::wait::RetryPolicy;
+use locklab_locks::{mistake::Mistake, wait::RetryPolicy};
 use locklab_report::{Part, Run, RunEntry};
-use locklab_shop::{stock::ledger::Tally, strategy::Expected};
+use locklab_shop::{
+    stock::ledger::Tally,
+    strategy::{Expected, Strategy},
+};
 
 /// Why a run is inconclusive if a strategy that is known to oversell did not.
 pub const NO_RACE: &str = "The expected race condition did not occur. Raise --work";
@@ -22,6 +25,9 @@ pub enum Guarantee {
 impl Guarantee {
     /// What the strategy of a race promises under its conditions.
     pub fn listed(race: &Race) -> Self {
+        if race.mistake.is_some_and(|mistake| !survives(race.lock.row(), mistake)) {
+            return Self::Oversell;
+        }
         // Buyers arrive after a lease has expired only if they retry, and not from one FIFO queue.
         let comes_late = race.patience.policy != RetryPolicy::None && !race.is_fifo_queued();
         let outlasts = race.work > race.ttl && comes_late;
@@ -56,6 +62,12 @@ impl Guarantee {
             Self::Oversell => "the product is oversold, and the audit detects the oversell",
         }
     }
+}
+
+/// Whether the data store keeps the stock correct, as in the table of `docs/mistakes.md`.
+fn survives(strategy: &Strategy, mistake: Mistake) -> bool {
+    let writes_with_old_token = matches!(mistake, Mistake::EarlyRelease | Mistake::GetThenSet);
+    strategy.locks_rows() || (strategy.has_fencing_token() && writes_with_old_token)
 }
 
 /// Calls `run` with the race number until a race is conclusive, at most [`RACES_MAX`] times.
@@ -139,6 +151,14 @@ pub fn judge(part: &mut Part, guarantee: Guarantee, race: &Race, runs: &[Run]) {
         _ if no_contention.is_some() && all_are_exact => {
             part.unknown(claim, format!("{observed}. {}", no_contention.unwrap_or_default()));
         }
+        _ if race.mistake.is_some()
+            && all_are_exact
+            && Guarantee::listed(race) == Guarantee::Oversell =>
+        {
+            let reason = "This mistake can oversell, but needs another order of events. Raise --work, \
+                or try another --retry";
+            part.unknown(claim, format!("{observed}. {reason}"));
+        }
         Guarantee::Exact | Guarantee::ExactWithinTtl if all_are_exact => {
             if runs.iter().any(|run| run.sold == 0) {
                 part.unknown(
@@ -158,7 +178,10 @@ pub fn judge(part: &mut Part, guarantee: Guarantee, race: &Race, runs: &[Run]) {
         // The user may have asked for more than the lock promises.
         Guarantee::Exact if Guarantee::listed(race) == Guarantee::Oversell => {
             let name = race.lock.row().name;
-            let hint = format!("`{name}` is known to oversell under these conditions");
+            let hint = match race.mistake {
+                Some(mistake) => format!("Each purchase {}", mistake.description()),
+                None => format!("`{name}` is known to oversell under these conditions"),
+            };
             part.check(claim, format!("{observed}. {hint}"), false);
         }
         Guarantee::Exact | Guarantee::ExactWithinTtl => part.check(claim, observed, false),
@@ -207,7 +230,17 @@ mod tests {
         let scenario = "test";
         let lock = StrategyId::Safe;
         let retry = RetryOptions::default();
-        Race { scenario, lock, units: 1, buyers: 50, processes: 1, work, ttl, patience: retry }
+        Race {
+            scenario,
+            lock,
+            units: 1,
+            buyers: 50,
+            processes: 1,
+            work,
+            ttl,
+            patience: retry,
+            mistake: None,
+        }
     }
 
     #[test]

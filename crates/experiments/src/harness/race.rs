@@ -18,6 +18,7 @@ use self::{
 use crate::{FinalState, Harness, ScenarioError};
 use locklab_locks::{
     fault::Fault,
+    mistake::Mistake,
     wait::{RetryOptions, RetryPolicy},
 };
 use locklab_report::{RunEntry, counted};
@@ -41,6 +42,8 @@ pub struct Race {
     pub ttl: Duration,
     /// The retry options of the buyers.
     pub patience: RetryOptions,
+    /// How every buyer misuses the lock.
+    pub mistake: Option<Mistake>,
 }
 
 impl Race {
@@ -92,8 +95,11 @@ impl Race {
         faults: &[Fault],
     ) -> Result<(Vec<RunEntry>, FinalState), ScenarioError> {
         let product = harness.create_product(self.scenario, self.lock, self.units).await?;
-        let plan =
-            |buyer| Plan { faults: faults.to_vec(), ..Plan::new(buyer, self.order(&product)) };
+        let plan = |buyer| Plan {
+            faults: faults.to_vec(),
+            mistake: self.mistake,
+            ..Plan::new(buyer, self.order(&product))
+        };
         let plans = shuffled(self.buyers, seed, plan);
         let entries = run(harness, plans, self.processes).await?;
         let final_state = FinalState::of(&harness.lab, &product, self.lock).await?;

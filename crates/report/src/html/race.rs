@@ -16,7 +16,7 @@ use crate::{
     sentence::{capitalized, sentence},
     timeline::{ITEM, Lane, SOLD, TOO_MUCH, duration},
 };
-use locklab_locks::wait::RetryPolicy;
+use locklab_locks::{mistake::Mistake, wait::RetryPolicy};
 use locklab_shop::{outcome::Outcome, strategy::StrategyId};
 
 /// The width of a timeline that has another one beside it, in pixels.
@@ -57,6 +57,11 @@ pub fn is_single_strategy(part: &Part) -> bool {
 fn subject(part: &Part) -> Option<(StrategyId, &str)> {
     let (name, conditions) = part.title.split_once(": ")?;
     Some((name.parse().ok()?, conditions))
+}
+
+/// How the purchases of a part misused their lock, if they did.
+fn mistake_of(part: &Part) -> Option<Mistake> {
+    part.evidence.iter().find_map(|it| it["conditions"]["mistake"].as_str()?.parse().ok())
 }
 
 /// Renders these parts side by side. Their timelines share one time axis and play together.
@@ -113,7 +118,9 @@ impl<'a> StrategyRace<'a> {
             timelines = vec![merged(timelines)];
         }
         let is_compared = |run: &&Run| {
-            report.scenario == "oversell" && report.runs.0.iter().any(|it| it.retry != run.retry)
+            report.scenario == "oversell"
+                && report.parts.iter().all(|it| mistake_of(it).is_none())
+                && report.runs.0.iter().any(|it| it.retry != run.retry)
         };
         let compared_retry = run.filter(is_compared).and_then(|run| run.retry.parse().ok());
         Some(Self {
@@ -166,6 +173,9 @@ impl<'a> StrategyRace<'a> {
 
     /// What the strategy is, with the condition that tells it apart from its fix.
     fn title(&self) -> String {
+        if let Some(mistake) = mistake_of(self.part) {
+            return format!("Mistake: {}", mistake.name());
+        }
         if let Some(policy) = self.compared_retry {
             return format!("Retry policy: {}", policy.name());
         }
@@ -200,9 +210,17 @@ impl<'a> StrategyRace<'a> {
                 }
                 div.how {
                     p.why { b { (self.title()) } (prose(&self.why())) }
-                    @if view != View::Preview { (self.protocol().draw()) }
+                    @if view != View::Preview { (self.commands()) }
                 }
             }
+        }
+    }
+
+    /// A purchase with a mistake does not follow the strategy's protocol, so it gets the fix instead.
+    fn commands(&self) -> Markup {
+        match mistake_of(self.part) {
+            Some(mistake) => html! { div.commands { h3 { "The fix" } p { (mistake.fix()) } } },
+            None => self.protocol().draw(),
         }
     }
 
@@ -264,7 +282,10 @@ impl<'a> StrategyRace<'a> {
 
     fn why(&self) -> String {
         match self.outcome() {
-            Some(outcome) => explanation::of(self, outcome).to_owned(),
+            Some(outcome) => match mistake_of(self.part) {
+                Some(mistake) => explanation::of_mistake(self, mistake, outcome),
+                None => explanation::of(self, outcome).to_owned(),
+            },
             None if self.is_stuck() => explanation::STUCK.to_owned(),
             None => {
                 let failed = self.part.checks.iter().find(|check| check.met != CheckResult::Yes);

@@ -5,7 +5,7 @@ use rand::{RngExt, SeedableRng, rngs::SmallRng, seq::SliceRandom};
 use serde::{Deserialize, Serialize};
 use tokio::time::Duration;
 
-use locklab_locks::fault::Fault;
+use locklab_locks::{fault::Fault, mistake::Mistake};
 use locklab_shop::order::Order;
 
 /// The plan of one buyer: what to do, and when.
@@ -16,6 +16,7 @@ pub struct Plan {
     /// What to buy, and how. Only the first purchase has the id of this order.
     pub order: Order,
     pub faults: Vec<Fault>,
+    pub mistake: Option<Mistake>,
     /// How long after the start the buyer begins.
     pub after: Duration,
     /// How long after the start the buyer keeps buying. `None`: it buys once.
@@ -30,7 +31,7 @@ impl Plan {
         let faults = Vec::new();
         let after = Duration::ZERO;
         let until = None;
-        Self { buyer, order, faults, after, until, leads: false }
+        Self { buyer, order, faults, mistake: None, after, until, leads: false }
     }
 
     /// The longest time that the plan may take, apart from delays by others.

@@ -148,12 +148,12 @@ pub async fn buy(
     plan: Plan,
     start: Instant,
 ) -> Vec<RunEntry> {
-    let Plan { buyer, mut order, faults, after, until, .. } = plan;
+    let Plan { buyer, mut order, faults, mistake, after, until, .. } = plan;
     let deadline = start + until.unwrap_or_default();
     let mut entries = Vec::new();
     time::sleep_until(start + after).await;
     loop {
-        order.faults = Faults::new(faults.clone(), Arc::clone(metrics));
+        order.faults = Faults::with_mistake(faults.clone(), mistake, Arc::clone(metrics));
         let began_ns = clock::now_ns();
         let receipt = shop.purchase(&order).await;
         entries.push(RunEntry::new(buyer, &order, &receipt, began_ns, clock::now_ns()));

@@ -5,7 +5,7 @@ use crate::{
     LockOutcome,
     timeline::{EXPIRY, KILLED, PAUSED, Shade},
 };
-use locklab_locks::{step::Step, wait::RetryPolicy};
+use locklab_locks::{mistake::Mistake, step::Step, wait::RetryPolicy};
 use locklab_shop::strategy::{Family, StrategyId};
 
 /// The scenarios whose only faults are on the timeline. Others also break backends or the network,
@@ -38,6 +38,21 @@ pub fn of(raced: &StrategyRace<'_>, outcome: LockOutcome) -> &'static str {
         }
         LockOutcome::SoldExactly => "No unit was sold more than once.",
     })
+}
+
+pub fn of_mistake(raced: &StrategyRace<'_>, mistake: Mistake, outcome: LockOutcome) -> String {
+    let result = match outcome {
+        LockOutcome::SoldTwice | LockOutcome::LostUpdates => {
+            "Several buyers read the same stock, and overwrote each other's sales."
+        }
+        LockOutcome::SoldWrongly => "The audit cannot account for every sale.",
+        _ if raced.strategy.row().locks_rows() => "The row lock kept the stock correct.",
+        LockOutcome::RefusedLateWrite if raced.part.is_met() => {
+            "The data store rejected the writes with an old fencing token."
+        }
+        _ => "No sale was overwritten in this run, which does not make the mistake safe.",
+    };
+    format!("Each buyer {}. {result}", mistake.description())
 }
 
 fn pitfall(raced: &StrategyRace<'_>) -> &'static str {
