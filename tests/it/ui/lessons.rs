@@ -174,3 +174,22 @@ async fn each_retry_policy_shows_its_recorded_retries() {
     }
     server.post("/races?lesson=retries&lock=atomic").await.with_status(400);
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn each_mistake_oversells_beside_the_correct_purchase() {
+    let server = Server::start(&[]);
+    let form = html(&server, "/?lesson=mistake").await;
+    for name in ["fail-open", "read-before-lock", "early-release", "wrong-key", "get-then-set"] {
+        assert!(form.contains(&format!("name=\"mistake\" value=\"{name}\"")), "{form}");
+        let lesson = Lesson::run(&server, &format!("mistake&mistake={name}")).await;
+        lesson.assert_cards([
+            &[&format!("Mistake: {name}"), ">Oversold by ", "<svg", ">The fix<"],
+            &[">No oversell<", ">2</strong> sold of 2", "<svg"],
+        ]);
+    }
+    for query in ["lock=atomic", "lock=mutex&mistake=get-then-set", "mistake=typo"] {
+        server.post(&format!("/races?lesson=mistake&{query}")).await.with_status(400);
+    }
+}

@@ -176,6 +176,7 @@ async fn exhaustive_every_lesson_fits_one_screen() {
         ("crash", "never released its lock"),
         ("deadlock", "held one lock and waited for a second lock"),
         ("retries", "thundering herd"),
+        ("mistake", "before it acquires the lock"),
         ("transaction", "locks nothing, even in a transaction"),
     ])
     .await;

@@ -5,7 +5,7 @@ use locklab_api::request::{
     param_table::Parameter,
     param_types::{BoundedDuration, BoundedInt, NamedVariant},
 };
-use locklab_locks::wait::RetryPolicy;
+use locklab_locks::{mistake::Mistake, wait::RetryPolicy};
 use locklab_shop::strategy::StrategyId;
 
 pub type Buyers = BoundedInt<u64, 2, { BUYERS_MAX }>;
@@ -38,6 +38,8 @@ pub static RACE_RETRY: Parameter<RetryPolicy> = Parameter::new(
     None,
     "How to retry when another request holds the lock, or after a version conflict.",
 );
+pub static RACE_MISTAKE: Parameter<Mistake> =
+    Parameter::new("mistake", None, "How the clients misuse the lock, with `lesson=mistake`.");
 pub static SEED: Parameter<Seed> = Parameter::new(
     "seed",
     None,

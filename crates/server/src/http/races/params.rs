@@ -3,7 +3,9 @@
 use tokio::time::Duration;
 
 use crate::http::races::{
-    param_table::{BUYERS, LESSON, RACE_RETRY, RACE_STOCK, RACE_STRATEGIES, RACE_TTL, SEED, WORK},
+    param_table::{
+        BUYERS, LESSON, RACE_MISTAKE, RACE_RETRY, RACE_STOCK, RACE_STRATEGIES, RACE_TTL, SEED, WORK,
+    },
     presets::Lesson,
 };
 use locklab_api::{
@@ -14,8 +16,10 @@ use locklab_api::{
     },
     response::problem::Problem,
 };
+use locklab_locks::mistake::Mistake;
+use locklab_shop::strategy::Strategy;
 
-parameters!(RaceParameters: LESSON, RACE_STRATEGIES, BUYERS, RACE_STOCK, WORK, RACE_TTL, RACE_RETRY, SEED);
+parameters!(RaceParameters: LESSON, RACE_STRATEGIES, BUYERS, RACE_STOCK, WORK, RACE_TTL, RACE_RETRY, RACE_MISTAKE, SEED);
 
 /// The fallback defaults for buyers and stock.
 const DEFAULT_BUYERS_AND_STOCK: (u64, u64) = (10, 1);
@@ -49,6 +53,7 @@ impl RaceRequest {
             );
             return Err(Problem::invalid(unsupported.name, detail, valid));
         }
+        let mistake = value(fields, lesson, &RACE_MISTAKE, |it| it.name().to_owned())?;
         let mut locks = Vec::new();
         for lock in fields.take_all(&RACE_STRATEGIES)? {
             if let Some(required) = lesson.unmet_requirement(lock) {
@@ -59,6 +64,9 @@ impl RaceRequest {
                 );
                 return Err(Problem::invalid("lock", detail, required));
             }
+            if let Some((_, mistake)) = &mistake {
+                require_mistake(lock.row(), mistake)?;
+            }
             locks.push(lock.row().name);
         }
         if locks.is_empty() {
@@ -66,6 +74,7 @@ impl RaceRequest {
         }
         let mut values = vec![("lesson", name.to_owned())];
         values.extend(locks.into_iter().map(|lock| ("lock", lock.to_owned())));
+        values.extend(mistake);
         values.extend(buyers_and_stock(fields, lesson)?.into_iter().flatten());
         values.extend(value(fields, lesson, &WORK, |work| text(work.0))?);
         values.extend(value(fields, lesson, &RACE_TTL, |ttl| text(ttl.0))?);
@@ -99,7 +108,11 @@ impl RaceRequest {
         match self.lesson.broken_and_fixed() {
             None => vec![self.command(&[])],
             Some([broken, _]) if compares_strategies => vec![self.command(broken)],
-            Some(both) => both.map(|flags| self.command(flags)).into(),
+            Some([broken, fixed]) => {
+                let mut corrected = self.clone();
+                corrected.values.retain(|(name, _)| *name != RACE_MISTAKE.name);
+                vec![self.command(broken), corrected.command(fixed)]
+            }
         }
     }
 
@@ -111,6 +124,17 @@ impl RaceRequest {
         args.extend(others.map(|(name, value)| format!("--{}={value}", self.lesson.flag(name))));
         args
     }
+}
+
+fn require_mistake(strategy: &Strategy, mistake: &str) -> Result<(), Problem> {
+    let valid = Vec::from_iter(strategy.mistakes().map(Mistake::name));
+    if valid.contains(&mistake) {
+        return Ok(());
+    }
+    let valid = valid.join(", ");
+    let detail =
+        format!("mistake={mistake} does not apply to lock={}. Use one of {valid}", strategy.name);
+    Err(Problem::invalid(RACE_MISTAKE.name, detail, valid))
 }
 
 /// The buyers and the stock, if the lesson has them. A race cannot oversell unless there are more

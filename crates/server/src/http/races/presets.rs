@@ -21,6 +21,7 @@ pub enum Lesson {
     TwoServers,
     Deadlock,
     Retries,
+    Mistake,
     // Last, because the others need only Redis.
     Transaction,
 }
@@ -126,6 +127,20 @@ impl Lesson {
                 locks: &["safe"],
                 usual: &[("buyers", "5"), ("stock", "4"), ("work", "10ms"), ("ttl", "5s")],
             },
+            Self::Mistake => &LessonInfo {
+                title: "A correct lock, misused",
+                summary: "Pick one of five common mistakes, and see it beside the correct code.",
+                story: "No lock expires, and no server fails. The bug is in the code that uses \
+                    the lock.",
+                command: &["oversell", "--expect=listed"],
+                locks: &["safe"],
+                usual: &[
+                    ("mistake", "read-before-lock"),
+                    ("buyers", "4"),
+                    ("stock", "2"),
+                    ("work", "100ms"),
+                ],
+            },
             Self::Transaction => &LessonInfo {
                 title: "A transaction is not a lock",
                 summary: "Each buyer reads and writes inside a transaction, and PostgreSQL still \
@@ -144,6 +159,7 @@ impl Lesson {
         match self {
             Self::Deadlock => Some([&[], &["--mitigate"]]),
             Self::Retries => Some([&["--retry=fixed"], &["--retry=jitter"]]),
+            Self::Mistake => Some([&[], &["--retry=notify"]]),
             Self::Transaction => Some([&["--skip-row-lock"], &[]]),
             _ => None,
         }
@@ -159,7 +175,7 @@ impl Lesson {
             Self::Deadlock if !row.sells_carts => {
                 Some("a strategy that can sell several products in one purchase")
             }
-            Self::Retries if !row.has_lock() => Some("a lock"),
+            Self::Retries | Self::Mistake if !row.has_lock() => Some("a lock"),
             Self::Transaction if row.family != Family::LockFree || !row.locks_rows() => {
                 Some("a strategy whose only lock is a row lock")
             }

@@ -109,6 +109,9 @@ fn actions(race: &Race, start: Start) -> Markup {
                 None => a.button.main href="/which" { "Next: Choose a lock →" },
             }
             @if race.wanted.lesson == Lesson::Transaction { (transactions_guide()) }
+            @for mistake in race.wanted.all("mistake") {
+                a.button href={ "/docs/mistakes.md#" (mistake) } { "Wrong and right code" }
+            }
             // The settings page asks for the admin token.
             @if !start.needs_form {
                 form method="post" action="/races" {
@@ -118,7 +121,9 @@ fn actions(race: &Race, start: Start) -> Markup {
                     button type="submit" { "Run again" }
                 }
             }
-            a.button href={ "/?" (query.finish()) } { "Change settings" }
+            a.button href={ "/?" (query.finish()) } {
+                @if race.wanted.lesson == Lesson::Mistake { "Pick another mistake" } @else { "Change settings" }
+            }
         }
     }
 }

@@ -12,7 +12,7 @@ use crate::http::{
     state::App,
     ui::{self, Page},
 };
-use locklab_locks::wait::RetryPolicy;
+use locklab_locks::{mistake::Mistake, wait::RetryPolicy};
 use locklab_report::counted;
 use locklab_shop::strategy::{Strategy, StrategyId, table::STRATEGIES};
 
@@ -86,6 +86,7 @@ impl Form<'_> {
                 @if let Some(seed) = value(self.given, "seed") {
                     input type="hidden" name="seed" value=(seed);
                 }
+                @if self.lesson.takes("mistake") { (self.mistakes()) }
                 (self.strategies())
                 div.fields {
                     (self.number("buyers", "Buyers", "all arrive at once", 2, BUYERS_MAX))
@@ -138,6 +139,21 @@ impl Form<'_> {
             }
         };
         self.field("retry", "Retry policy", &input, "used while the lock is taken")
+    }
+
+    fn mistakes(&self) -> Markup {
+        html! {
+            fieldset.mistakes {
+                legend { "Mistake" }
+                @for mistake in Mistake::VARIANTS {
+                    @let name = mistake.name();
+                    label {
+                        input type="radio" name="mistake" value=(name) checked[self.text("mistake") == name];
+                        " " code { (name) } " " (mistake.description())
+                    }
+                }
+            }
+        }
     }
 
     fn strategies(&self) -> Markup {

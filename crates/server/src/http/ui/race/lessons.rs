@@ -7,7 +7,7 @@ use crate::http::{races::presets::Lesson, state::App};
 use locklab_shop::strategy::StrategyId;
 
 /// How buttons start lessons: with one click, or by a link to a form that asks for the admin token
-/// or says why the lesson cannot run.
+/// or a mistake, or says why the lesson cannot run.
 #[derive(Debug, Clone, Copy)]
 pub struct Start {
     pub needs_form: bool,
@@ -29,7 +29,7 @@ impl Start {
     pub fn button(self, lesson: Lesson, class: &str, label: &str) -> Markup {
         let name = <&str>::from(lesson);
         html! {
-            @if self.needs_form || self.lacks_postgres(lesson) {
+            @if self.needs_form || self.lacks_postgres(lesson) || lesson == Lesson::Mistake {
                 a class={ "button " (class) } href={ "/?lesson=" (name) } { (label) }
             } @else {
                 form method="post" action="/races" {
@@ -127,6 +127,14 @@ fn sketch(lesson: Lesson) -> Markup {
             (2, 34, 46, "held"),
             (4, 0, 66, "waiting"),
             (4, 68, 80, "held"),
+        ],
+        Lesson::Mistake => &[
+            (1, 0, 16, "held"),
+            (1, 18, 58, "overlap"),
+            (3, 18, 34, "held"),
+            (3, 36, 76, "overlap"),
+            (1, 58, 58, "sold"),
+            (3, 76, 76, "oversold"),
         ],
         Lesson::Transaction => &[
             (1, 0, 58, "overlap"),
