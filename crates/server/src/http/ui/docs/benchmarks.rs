@@ -26,18 +26,21 @@ fn lookup(page: &'static str, strategy: &str) -> Option<Measured> {
         Some(rest.split_once("<!-- end -->")?.0.trim())
     };
     let figure = |table: &str, head: &str| {
-        let mut lines = block(table)?.lines();
+        let mut lines = block(table)?.lines().filter(|line| line.starts_with('|'));
         let column = lines.next()?.split('|').position(|cell| cell.trim() == head)?;
         let row = lines.find(|line| line.starts_with(&format!("| `{strategy}`")))?;
         // A range may follow the median.
         row.split('|').nth(column)?.split_whitespace().next()
     };
+    // The caption's last sentence gives the date and the machine.
+    let caption = block("hot key")?.lines().find(|line| line.starts_with('*'))?;
+    let (_, origin) = caption.trim_end_matches(['.', '*']).rsplit_once(". ")?;
     Some(Measured {
         hot_key_throughput: figure("hot key", "purchases/s")?,
         uncontended_throughput: figure("uncontended", "purchases/s")?,
         p50_ms: figure("uncontended", "p50, ms")?,
         round_trips: figure("uncontended", "round trips")?,
-        place: block("run")?.split_once(", built with")?.0,
+        place: origin.split(", built with").next()?,
     })
 }
 
@@ -49,12 +52,13 @@ mod tests {
 
     #[test]
     fn figures_are_found_by_table_and_column() {
-        let page = "<!-- measured: run -->\n\n2026-01-02: on 2 cores, built with…\n<!-- end -->\n\
+        let page = "\
             <!-- measured: uncontended -->\n\n| strategy | round trips | purchases/s | p50, ms |\n\
             | `none`† | 1 | 21,000 (20,000–22,000) | 0.20 |\n\
             | `safe` | 2 | 13,000 (12,000–15,000) | 0.39 |\n<!-- end -->\n\
             <!-- measured: hot key -->\n\n| strategy | purchases/s | p50, ms |\n\
-            | `none`† | 9,900 (9,000–10,000) | 0.70 |\n<!-- end -->\n| `safe` | 1 | 2 |\n";
+            | `none`† | 9,900 (9,000–10,000) | 0.70 |\n\n\
+            *Medians of 40 rounds. 2026-01-02: on 2 cores, built with Cargo.*\n<!-- end -->\n| `safe` | 1 | 2 |\n";
         let Measured { hot_key_throughput, uncontended_throughput, p50_ms, round_trips, place } =
             lookup(page, "none").unwrap();
         assert_eq!(
