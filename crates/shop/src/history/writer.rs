@@ -3,6 +3,7 @@
 
 use std::{collections::HashSet, sync::Arc};
 
+use futures_util::future::BoxFuture;
 use metrics::Counter;
 use parking_lot::Mutex;
 use tokio::{
@@ -76,17 +77,20 @@ impl RecorderTask {
     ///
     /// # Cancellation
     /// Dropping the future loses the records that the store does not have yet.
-    pub async fn run(self, stocks: Arc<Stocks>, backends: Arc<Backends>) {
-        // Without this store, no order is executed there, and there is nothing to record.
-        let Ok(stock) = stocks.of(self.store) else { return };
-        let store = self.store;
-        let offset = Mutex::default();
-        tokio::select! {
-            // The clock is read first, so that the first records have something to go by.
-            biased;
-            () = clock_offset::watch(stock, (&backends, store), &offset) => {}
-            () = self.send(stock, &offset) => {}
-        }
+    pub fn run(self, stocks: Arc<Stocks>, backends: Arc<Backends>) -> BoxFuture<'static, ()> {
+        // Boxed, so that this package compiles the loop: its caller may not be optimized.
+        Box::pin(async move {
+            // Without this store, no order is executed there, and there is nothing to record.
+            let Ok(stock) = stocks.of(self.store) else { return };
+            let store = self.store;
+            let offset = Mutex::default();
+            tokio::select! {
+                // The clock is read first, so that the first records have something to go by.
+                biased;
+                () = clock_offset::watch(stock, (&backends, store), &offset) => {}
+                () = self.send(stock, &offset) => {}
+            }
+        })
     }
 
     async fn send(mut self, stock: &dyn Stock, offset: &Mutex<Offset>) {

@@ -6,6 +6,7 @@ use std::{
     collections::{HashMap, HashSet},
 };
 
+use futures_util::future::BoxFuture;
 use parking_lot::Mutex;
 use tokio::time::{self, Instant};
 
@@ -96,24 +97,26 @@ impl Shop {
     ///
     /// # Cancellation
     /// Runs until the future is dropped. From then on, idle products expire from the stores.
-    pub async fn refresh_expiry_loop(&self) {
-        let mut pending = HashSet::new();
-        loop {
-            time::sleep(self.keep.min(KEEP_MIN) / REFRESHES_PER_EXPIRY).await;
-            // Newcomers buy the default product, so it is always kept.
-            pending.extend(self.latest.take_pending().into_iter().chain([Product::default()]));
-            let products: Vec<Product> = pending.iter().cloned().collect();
-            let mut all_refreshed = true;
-            for (_, stock) in self.stocks.all() {
-                if let Err(error) = stock.keep(&products).await {
-                    tracing::debug!(%error, "could not extend the expiry of recent products");
-                    all_refreshed = false;
+    pub fn refresh_expiry_loop(&self) -> BoxFuture<'_, ()> {
+        Box::pin(async move {
+            let mut pending = HashSet::new();
+            loop {
+                time::sleep(self.keep.min(KEEP_MIN) / REFRESHES_PER_EXPIRY).await;
+                // Newcomers buy the default product, so it is always kept.
+                pending.extend(self.latest.take_pending().into_iter().chain([Product::default()]));
+                let products: Vec<Product> = pending.iter().cloned().collect();
+                let mut all_refreshed = true;
+                for (_, stock) in self.stocks.all() {
+                    if let Err(error) = stock.keep(&products).await {
+                        tracing::debug!(%error, "could not extend the expiry of recent products");
+                        all_refreshed = false;
+                    }
+                }
+                if all_refreshed {
+                    pending.clear();
                 }
             }
-            if all_refreshed {
-                pending.clear();
-            }
-        }
+        })
     }
 }
 

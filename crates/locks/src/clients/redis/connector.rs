@@ -3,7 +3,7 @@
 use std::{io, path::PathBuf, sync::Arc};
 
 use async_trait::async_trait;
-use futures_util::future::select_ok;
+use futures_util::future::{BoxFuture, select_ok};
 use redis::{
     AsyncConnectionConfig, RedisConnectionInfo,
     aio::{MultiplexedConnection, PubSub},
@@ -199,27 +199,32 @@ pub(super) struct Connector {
 }
 
 impl Connector {
-    pub(super) async fn link(&self) -> Result<RedisConnection, ConnectError> {
-        let started = Instant::now();
-        let known = self.known();
-        let connecting = async {
-            let (stream, server) = self.open().await?;
-            let (commands, bytes) = BATCH_MAX;
-            let config = AsyncConnectionConfig::new()
-                .set_response_timeout(Some(self.timeout))
-                .set_pipeline_buffer_size(commands)
-                .set_write_backpressure_boundary(bytes);
-            let stream = CoalescingStream::new(stream);
-            let connecting = MultiplexedConnection::new_with_config(&known, stream, config);
-            Ok::<_, ConnectError>((connecting.await?, server))
-        };
-        let connecting = with_timeout(connect_timeout(self.timeout), connecting).await;
-        let connecting = connecting.map_err(|reason| reason.at(self.connect.named()));
-        let ((connection, driver), server) = connecting?;
-        let task = AbortOnDropHandle::new(tokio::spawn(driver));
-        let handshake = started.elapsed();
-        let end = Arc::new(Driver { server, task, handshake, validated: Instant::now().into() });
-        Ok(RedisConnection { connection, in_doubt: false, end })
+    /// Boxed, so that this package compiles the task that carries every command. An `async fn` is
+    /// compiled by the package that polls it, which may not be optimized.
+    pub(super) fn link(&self) -> BoxFuture<'_, Result<RedisConnection, ConnectError>> {
+        Box::pin(async move {
+            let started = Instant::now();
+            let known = self.known();
+            let connecting = async {
+                let (stream, server) = self.open().await?;
+                let (commands, bytes) = BATCH_MAX;
+                let config = AsyncConnectionConfig::new()
+                    .set_response_timeout(Some(self.timeout))
+                    .set_pipeline_buffer_size(commands)
+                    .set_write_backpressure_boundary(bytes);
+                let stream = CoalescingStream::new(stream);
+                let connecting = MultiplexedConnection::new_with_config(&known, stream, config);
+                Ok::<_, ConnectError>((connecting.await?, server))
+            };
+            let connecting = with_timeout(connect_timeout(self.timeout), connecting).await;
+            let connecting = connecting.map_err(|reason| reason.at(self.connect.named()));
+            let ((connection, driver), server) = connecting?;
+            let task = AbortOnDropHandle::new(tokio::spawn(driver));
+            let handshake = started.elapsed();
+            let end =
+                Arc::new(Driver { server, task, handshake, validated: Instant::now().into() });
+            Ok(RedisConnection { connection, in_doubt: false, end })
+        })
     }
 
     pub(super) async fn pubsub(&self) -> Result<(PubSub, ServerId), ConnectError> {
