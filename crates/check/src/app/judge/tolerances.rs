@@ -83,7 +83,7 @@ pub(crate) struct Tolerance {
 pub(crate) const TOLERANCES: &[Tolerance] = &[
     Tolerance {
         excuse: None,
-        reason: "a retry got a different response, such as 'already paid', or rewrote a Redis key after an undisturbed first attempt",
+        reason: "a retry got a different response, such as 'already paid', or changed a Redis key when Locklab had injected no fault",
         admits: is_response_of_retry,
     },
     Tolerance {
@@ -108,7 +108,7 @@ pub(crate) const TOLERANCES: &[Tolerance] = &[
     },
     Tolerance {
         excuse: None,
-        reason: "messages or logged errors differed along with an operation's response, which is judged separately",
+        reason: "an operation's response differed, so Locklab judged the response, and ignored differences in notifications, increments, GETs to the stub and logged errors",
         admits: is_output_of_other_ending,
     },
     Tolerance {
