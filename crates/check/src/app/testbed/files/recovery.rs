@@ -38,7 +38,10 @@ fn discard_working_copy(abandoned: &Workspace) -> io::Result<()> {
         &mut Rescue::new(abandoned),
     )?;
     let mut files = original.iter().filter(|version| version.metadata.is_file());
-    if files.any(|file| !abandoned.folder.join(&file.path).exists()) {
+    let is_intact = |path: &Path| {
+        disk::is_equal(&abandoned.original().join(path), &abandoned.folder.join(path))
+    };
+    if !files.all(|file| is_intact(&file.path)) {
         abandoned.keep_original()?;
     }
     if original.is_empty() {
