@@ -86,10 +86,30 @@ impl WriteBack<'_> {
         for path in early {
             write(self, path)?;
         }
+        self.skip_sources_of_skipped_moves(changes);
         for path in changes.removed.iter().rev().filter(|path| !all_sidecars.contains(path)) {
             self.try_change(path, |this, target| this.remove(path, target))?;
         }
         late.into_iter().try_for_each(|path| write(self, path))
+    }
+
+    /// A moved file keeps its old name if it did not get the new one.
+    fn skip_sources_of_skipped_moves(&mut self, changes: &Changes) {
+        let size = |path: &Path| path.symlink_metadata().map_or(0, |it| it.len());
+        let mut copies: BTreeMap<u64, Vec<&Path>> = BTreeMap::new();
+        for (copy, _) in self.skipped.iter().filter_map(|path| self.staged.get(path)) {
+            copies.entry(size(copy)).or_default().push(copy);
+        }
+        // All empty files are equal, and have nothing to lose.
+        copies.remove(&0);
+        let is_source = |target: PathBuf| {
+            let mut candidates = copies.get(&size(&target)).into_iter().flatten();
+            candidates.any(|copy| disk::is_equal(copy, &target))
+        };
+        let sources =
+            changes.removed.iter().filter(|path| self.target(path).is_some_and(is_source));
+        let sources = Vec::from_iter(sources.cloned());
+        self.skipped.extend(sources);
     }
 
     /// For each staged file, the changed files that extend its name, as `db-wal` does for `db`.
