@@ -1,6 +1,9 @@
 //! `mistake=`: which defence survives which misuse of a lock, and what reports say about it.
 
-use locklab_shop::strategy::StrategyId;
+use std::sync::Arc;
+
+use locklab_locks::{fault::Faults, mistake::Mistake};
+use locklab_shop::{order::Order, strategy::StrategyId};
 use reqwest::{Method, Response};
 use serde_json::{Value, json};
 use tokio::task::JoinHandle;
@@ -12,6 +15,7 @@ use crate::support::{
     polling::until,
     proxy::Proxy,
     redis_server::Redis,
+    simulated_shops::{SimulatedShops, after},
 };
 
 const MISTAKES: [&str; 5] =
@@ -265,4 +269,19 @@ async fn wrong_key_locks_a_buyer_and_leaves_the_products_tokens_alone() {
     let locks: Vec<String> = redis.send(&["KEYS", "lock:*"]).await;
     assert!(matches!(&locks[..], [lock] if lock.starts_with("lock:buyer@")), "{locks:?}");
     assert_sold(&server.audit("p").await, 4);
+}
+
+/// The release of `naive` would delete the lock of the real holder.
+#[tokio::test(start_paused = true)]
+async fn a_purchase_without_the_products_lock_has_no_lease_to_revoke() {
+    let shops = SimulatedShops::with_stock(StrategyId::Naive, 9).await;
+    let process = &shops.processes[0];
+    for mistake in [Mistake::EarlyRelease, Mistake::WrongKey] {
+        let faults = Faults::with_mistake(Vec::new(), Some(mistake), Arc::clone(&process.faults));
+        let order = Order { faults, ..shops.order(60_000, 1_000) };
+        let revoke =
+            async || process.shop.end_by_force(&order.items[0].product, order.id.as_str()).await;
+        let (_, revoked) = tokio::join!(shops.purchase(0, order.clone()), after(500, revoke));
+        assert_eq!(revoked.unwrap(), None, "{mistake:?}");
+    }
 }

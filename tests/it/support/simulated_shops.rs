@@ -55,7 +55,7 @@ pub fn long_retry(policy: RetryPolicy) -> RetryOptions {
 /// Two processes that sell under one strategy, and their servers. Each message takes 1 ms.
 pub struct SimulatedShops {
     pub network: Network,
-    processes: Vec<Process>,
+    pub processes: Vec<Process>,
     strategy: StrategyId,
     /// The metrics of both processes.
     exporter: Exporter,

@@ -108,6 +108,11 @@ impl LeaseOwnerGuard {
         self.owners.0.lock().held.get(&self.id).is_some_and(|owner| owner.is_forced)
     }
 
+    /// Unregisters a lease that is not on the product's lock, so that it cannot be revoked as one.
+    pub(crate) fn unregister(&self) {
+        self.owners.0.lock().held.remove(&self.id);
+    }
+
     /// Unregisters the lease, because it has ended or was handed over.
     pub fn end(mut self) {
         self.has_ended = true;

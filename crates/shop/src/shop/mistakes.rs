@@ -174,7 +174,7 @@ impl LockedPurchase<'_> {
             let until = started + self.order.patience.wait;
             let acquisition = self.contend(0, &buyer, until, None).await;
             let lease = self.conclude(acquisition, started)?;
-            Some(vec![self.register(0, lease, None)])
+            Some(vec![self.register_substitute(0, lease)])
         };
         let acquired = acquire.instrument(span::acquire(&buyer)).await;
         let Some(mut locks) = self.end_wait(started, acquired) else { return Ok(None) };
@@ -210,7 +210,14 @@ impl LockedPurchase<'_> {
         let Acquired::Lease(lease) = acquired.map_err(failed_at(Step::Acquire))? else {
             unreachable!("NoLock is never busy");
         };
-        Ok(self.register(item, NewLease::new(lease, generation, Instant::now()), None))
+        Ok(self.register_substitute(item, NewLease::new(lease, generation, Instant::now())))
+    }
+
+    /// Records a lease that takes the place of the product's, but does not hold its lock.
+    fn register_substitute(&mut self, item: usize, lease: NewLease) -> ItemLock {
+        let lock = self.register(item, lease, None);
+        lock.owner_guard.unregister();
+        lock
     }
 
     /// Reads the generation of every item, which an ordinary purchase does as it locks them.
@@ -233,9 +240,7 @@ impl LockedPurchase<'_> {
         if locks.held.is_empty() {
             return;
         }
-        for placeholder in locks.held.extract_if(.., |lock| is_placeholder(lock)) {
-            placeholder.owner_guard.end();
-        }
+        locks.held.retain(|lock| !is_placeholder(lock));
         match locks.held.is_empty() {
             true => self.receipt.paused += self.order.faults.paused() - locks.paused_before,
             false => self.unlock(&mut locks).await,
