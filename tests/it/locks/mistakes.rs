@@ -285,3 +285,14 @@ async fn a_purchase_without_the_products_lock_has_no_lease_to_revoke() {
         assert_eq!(revoked.unwrap(), None, "{mistake:?}");
     }
 }
+
+#[tokio::test]
+async fn a_fenced_purchase_is_told_of_its_mistake() {
+    let (_redis, server) = Redis::with_server(&[]).await;
+    server.reset("p", 9).await;
+    let buy = "/purchase?product=p&lock=fenced&ttl=60s";
+    let held = server.hold(&format!("{buy}&mistake=early-release"), "before-write").await;
+    server.post(buy).await.assert_outcome("sold");
+    let reply = held.resume().await.assert_outcome("fenced");
+    assert!(reply.text.contains("releases the lock before it writes"), "{}", reply.text);
+}

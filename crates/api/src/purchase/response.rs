@@ -136,7 +136,7 @@ impl PurchaseReply {
             stock_before,
             stock_after,
             duration_ms: millis(receipt.duration),
-            error: receipt.error(),
+            error: error(order, &receipt),
             outcome: receipt.outcome,
             lock: order.strategy.row().name,
             mistake: order.faults.mistake(),
@@ -152,6 +152,19 @@ impl PurchaseReply {
             understood: None,
             items: is_cart.then(|| items.collect()),
         }
+    }
+}
+
+/// Why nothing was sold. The usual texts for a stale token suspect the lock service, which works
+/// correctly under a mistake.
+fn error(order: &Order, receipt: &Receipt) -> Option<String> {
+    match order.faults.mistake() {
+        Some(mistake) if receipt.outcome == Outcome::Fenced => Some(format!(
+            "stale write rejected. With mistake={}, a purchase {}",
+            mistake.name(),
+            mistake.description()
+        )),
+        _ => receipt.error(),
     }
 }
 
