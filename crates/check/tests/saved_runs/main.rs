@@ -61,7 +61,10 @@ fn assert_case(case: &Case) -> Report {
         let accepted @ Report { json, text, .. } = &case.judge(&runs, "", Some(&file));
         // A check with accepted findings goes on to replays that may not be among the saved runs.
         let lacks_only_replays = || {
-            accepted.items("findings").len() == 0
+            // The saved runs suffice for every file of the older versions.
+            let mut older = paths[1..].iter().filter_map(|path| fs::read_to_string(path).ok());
+            older.all(|it| entries(&it) != entries(&file))
+                && accepted.items("findings").len() == 0
                 && case.judge(&runs, "--accept", None).json["result"] == "inconclusive"
         };
         assert!(
