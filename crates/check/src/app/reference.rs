@@ -192,7 +192,7 @@ fn verdict(verdict: Verdict) -> Vec<String> {
             "An idempotent operation reported success after a database error, and did none of its work."
         }
         Verdict::Error => {
-            "An operation ended with a 500, a stack trace or a crash that no serial run has. In GraphQL and JSON-RPC, an internal error or a database error counts as a 500."
+            "An operation ended with a 500, a stack trace or a crash that no serial run has. In GraphQL and JSON-RPC, an internal error or a database error counts as a 500. So does a database error in any other refusal with a 2xx status."
         }
         Verdict::Procedure => "A stored procedure commits on its own, so it cannot be paused.",
         Verdict::Constraint => {
@@ -206,7 +206,7 @@ fn verdict(verdict: Verdict) -> Vec<String> {
         }
         Verdict::Reply => "The data matches a serial run, but a response does not.",
         Verdict::Cache => {
-            "In an application with both SQL and Redis, a Redis value matches no serial run. The finding's title says \"Cache\" if the key is used as one, and otherwise \"Redis key\"."
+            "In an application with both SQL and Redis, a Redis value matches no serial run, and the key does not hold primary data. The finding's title says \"Cache\" if the key is used as one, and otherwise \"Redis key\"."
         }
         Verdict::Repeat => "A retry repeats an email, or a call without an idempotency key.",
         Verdict::PartialLoss => {
