@@ -79,6 +79,7 @@ spec:
                   - {key: client.js, path: lib/client.js}
                   - {key: columns.js, path: lib/columns.js}
                   - {key: config.js, path: lib/config.js}
+                  - {key: contention.js, path: lib/contention.js}
                   - {key: endpoint-verdict.js, path: lib/endpoint-verdict.js}
                   - {key: endpoint.js, path: lib/endpoint.js}
                   - {key: errors.js, path: lib/errors.js}
@@ -89,11 +90,13 @@ spec:
                   - {key: junit.js, path: lib/junit.js}
                   - {key: load-flags.js, path: lib/load-flags.js}
                   - {key: metrics.js, path: lib/metrics.js}
+                  - {key: mistakes.js, path: lib/mistakes.js}
                   - {key: paths.js, path: lib/paths.js}
                   - {key: placeholders.js, path: lib/placeholders.js}
                   - {key: policies.js, path: lib/policies.js}
                   - {key: products.js, path: lib/products.js}
                   - {key: race-load.js, path: lib/race-load.js}
+                  - {key: race-summary.js, path: lib/race-summary.js}
                   - {key: response-bodies.js, path: lib/response-bodies.js}
                   - {key: run.js, path: lib/run.js}
                   - {key: sale-rule.js, path: lib/sale-rule.js}
