@@ -49,8 +49,8 @@ jobs:
       fail-fast: false
       matrix:
         stage:
-          [test-slow, test-variants, test-check-app, test-cases, test-nemesis,
-           test-release-features, test-current, compose-check, lint-features]
+          [test-slow, test-variants, test-check-app, test-cases, test-release-features,
+           test-nemesis, test-current, compose-check, lint-features]
     runs-on: ubuntu-24.04
     # The stage's 40 minutes, and the build before it.
     timeout-minutes: 60
