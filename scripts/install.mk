@@ -75,6 +75,7 @@ install-check:
 	@scripts/need psql postgresql-client
 	@scripts/need mariadb-dump mariadb-client
 	@scripts/pypi django Django==5.2.20
+	@scripts/pypi flask.app Flask==3.1.3
 	@scripts/pypi psycopg 'psycopg[binary]==3.3.11'
 	@scripts/pypi pymysql 'PyMySQL[rsa]==1.2.4'
 	@scripts/pypi celery celery==5.5.3
@@ -91,7 +92,6 @@ install-examples:
 	@scripts/pypi aioredlock aioredlock==0.7.3
 	@scripts/pypi dramatiq dramatiq==2.2.1
 	@scripts/pypi huey huey==3.5.5
-	@scripts/pypi flask.app Flask==3.1.3
 	@scripts/pypi fastapi fastapi==0.169.1
 	@scripts/pypi uvicorn uvicorn==0.58.0
 	@scripts/pypi gunicorn gunicorn==23.0.0
