@@ -2,9 +2,13 @@
 
 use std::fs;
 
+use serde_json::json;
+
 use crate::support::{
+    binary::list,
     check_app_command::{check_app, report, verdict},
     repository,
+    temp_project::TempProject,
 };
 
 async fn assert_fix(variant: &str, kind: &str, [old, new]: [&str; 2]) {
@@ -47,4 +51,23 @@ async fn exhaustive_serializable() {
     let connect = "autocommit=True)\n";
     let raised = format!("{connect}db.isolation_level = psycopg.IsolationLevel.SERIALIZABLE\n");
     assert_fix("write_skew", "serializable", [connect, &raised]).await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_fix_is_not_verified_for_a_pair_that_it_breaks() {
+    let settings = r#"setup = "psql -Xqc 'CREATE TABLE users (name text)'"
+operations.alone.run = "sh sign_up.sh"
+operations.with_guests.run = """sh sign_up.sh &&
+    psql -Xqc "INSERT INTO users VALUES ('guest'), ('guest')" """
+"#;
+    let sign_up = r#"found=$(psql -XAtc "SELECT 1 FROM users WHERE name = 'ada'") &&
+[ -z "$found" ] && psql -Xqc "INSERT INTO users (name) VALUES ('ada')"
+"#;
+    let project = TempProject::new(&[("locklab.toml", settings), ("sign_up.sh", sign_up)]);
+    let (code, report) = report(project.shell("exec locklab check-app --json")).await;
+    let verified = list(&report, "findings").iter().filter(|it| it["fix"]["status"] == "verified");
+    let pairs = Vec::from_iter(verified.flat_map(|finding| list(finding, "pairs")));
+    assert_eq!((code, pairs), (1, vec![&json!(["alone", "alone"])]), "{report:#}");
 }

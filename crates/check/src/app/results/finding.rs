@@ -89,7 +89,7 @@ pub(crate) struct FollowUp {
     pub window_end: Option<String>,
     pub sources: SourceLines,
     pub fix: FixResult,
-    /// The verified fix of a finding with the same read, if it leaves this harm.
+    /// The verified fix of a finding with the same read, if this pair does not pass with it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub refuted_fix: Option<Candidate>,
     /// Whether a further trial may change `fix`.

@@ -134,7 +134,8 @@ impl Check<'_> {
         self.try_on_members().await
     }
 
-    /// Tries each verified fix on the other findings of its cause. One that it leaves is reported apart.
+    /// Tries each verified fix on the other findings of its cause. A finding that does not pass
+    /// with the fix is reported apart.
     async fn try_on_members(&mut self) -> Fallible<()> {
         let mut trials = Vec::new();
         for cause in self.result.causes() {
@@ -152,7 +153,7 @@ impl Check<'_> {
             let trial = FixTrial { runner, baseline, finding, schedules_max: 0 }
                 .apply_and_search(&fix)
                 .await?;
-            if trial == Trial::StillFails {
+            if trial.errors_of_pass().is_none() {
                 finding.follow_up.refuted_fix = Some(fix);
                 finding.follow_up.fix = FixResult::Untried;
             }
