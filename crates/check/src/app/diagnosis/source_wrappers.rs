@@ -150,16 +150,17 @@ fn without_plugin(frames: &[Frame], located: impl Fn(&Frame) -> bool) -> Stack {
 /// carts: db:1 < builder:5 < shop:20    => db:1 and builder:5
 /// ```
 fn wrappers(stacks: &[StepStack]) -> BTreeSet<Wrapper<'_>> {
-    let stacks = Vec::from_iter(stacks.iter().filter(|stack| !stack.tables.is_empty()));
+    // One call may reach several tables, as a cascade does. That does not make it a wrapper, so the
+    // other call must use none of those tables.
+    let calls = stacks.iter().filter(|stack| !stack.tables.is_empty()).map(|stack| {
+        let same_call = stacks.iter().filter(|other| other.frames == stack.frames);
+        (&stack.frames, BTreeSet::from_iter(same_call.flat_map(|other| &other.tables)))
+    });
+    let calls = Vec::from_iter(calls);
     let mut wrappers = BTreeSet::new();
-    for (index, one) in stacks.iter().enumerate() {
-        // One call may reach several tables, as a cascade does. That does not make it a wrapper, so
-        // the other statement must use none of those tables.
-        let same_call = stacks.iter().filter(|other| other.frames == one.frames);
-        let tables: BTreeSet<String> = same_call.flat_map(|stack| stack.tables.clone()).collect();
-        for other in stacks[index..].iter().filter(|other| other.tables.is_disjoint(&tables)) {
-            let shared =
-                one.frames.iter().zip(&other.frames).take_while(|(own, rival)| own == rival);
+    for (index, (one, tables)) in calls.iter().enumerate() {
+        for (other, _) in calls[index..].iter().filter(|(_, others)| others.is_disjoint(tables)) {
+            let shared = one.iter().zip(*other).take_while(|(own, rival)| own == rival);
             wrappers
                 .extend(shared.map(|(frame, _)| Wrapper { file: &frame.file, line: frame.line }));
         }
@@ -259,5 +260,7 @@ mod tests {
         let statements =
             [("orders", &first[..]), ("items", &first), ("orders", &second), ("items", &second)];
         assert_eq!(first_line(&statements), "model:7");
+        let only_later = [statements[0], statements[2], statements[3]];
+        assert_eq!(first_line(&only_later), "model:7");
     }
 }
