@@ -68,13 +68,7 @@ pub(crate) fn source_lines(stacks: &[StepStack], wanted: &[Pause]) -> SourceLine
                 continue;
             }
             let Some(line) = source_files::source_line(frame) else { continue };
-            // A JVM frame names its file only by package, so read the resolved path in `line.file`.
-            if !line.is_package
-                && has_table_stem(
-                    &code(&Frame { file: line.file.clone(), ..frame.clone() }),
-                    tables,
-                )
-            {
+            if !line.is_package && has_table_stem(&code(frame), tables) {
                 lines.naming_table.push((id.label, line.clone()));
             }
             trace.push(line);
@@ -91,7 +85,7 @@ fn first_specific_frame(
     wrappers: &BTreeSet<Wrapper<'_>>,
 ) -> Option<usize> {
     let file_has_full_name = |frame: &Frame| {
-        let source = text_file::read(&frame.file).to_lowercase();
+        let source = file_text(frame).to_lowercase();
         tables.iter().any(|table| source.contains(table))
     };
     // A stem, such as `data` of `order_data`, may occur in a file by chance. So if some file of the
@@ -103,7 +97,7 @@ fn first_specific_frame(
         if *any_file_has_full_name {
             file_has_full_name(frame) || has_table_stem(&code(frame), tables)
         } else {
-            has_table_stem(&text_file::read(&frame.file), tables)
+            has_table_stem(&file_text(frame), tables)
         }
     };
     let is_generic = |frame: &Frame| {
@@ -176,8 +170,14 @@ fn forwards_arguments(code: &str) -> bool {
         .any(|name| name.trim_start_matches('$').starts_with("arg"))
 }
 
+/// A JVM frame names its file only by package, so a file of the project is read at its resolved path.
+fn file_text(frame: &Frame) -> String {
+    let own = source_files::source_line(frame).filter(|line| !line.is_package);
+    text_file::read(own.as_ref().map_or(&frame.file, |line| &line.file))
+}
+
 fn code(frame: &Frame) -> String {
-    let source = text_file::read(&frame.file);
+    let source = file_text(frame);
     source.lines().nth((frame.line as usize).saturating_sub(1)).unwrap_or_default().to_owned()
 }
 
@@ -237,6 +237,13 @@ mod tests {
             ("users", &[(&layer, 2), (&shop, 5)]),
         ]);
         assert!(line.ends_with("shop:1"), "{line}");
+    }
+
+    #[test]
+    fn a_file_that_is_named_by_its_package_is_read() {
+        // Like a Java package, this path starts below `src`.
+        let file = "app/diagnosis/source_wrappers.rs".to_owned();
+        assert!(code(&Frame { file, line: line!(), function: None }).contains("line!()"));
     }
 
     #[test]
