@@ -65,7 +65,12 @@ async fn an_unknown_fault_gets_the_valid_ones() {
 async fn a_request_that_does_not_replay_names_the_leaked_advisory_lock() {
     let setup = r#"--setup 'psql -c "CREATE TABLE payouts (amount int)"'"#;
     let flags = format!("--json --record {setup} --serve 'python locks/advisory_pool.py'");
-    let (code, report) = report(check_app(&format!("{flags} -- ./post.sh /pay"))).await;
-    let reason = report["reason"].as_str().unwrap();
-    assert!(code == 2 && reason.contains("pg_try_advisory_lock(7)` was still held"), "{reason}");
+    for (path, expected) in [
+        ("/pay", "pg_try_advisory_lock(7)` was still held"),
+        ("/wait_and_pay", "pg_advisory_lock(7)`. It ran alone"),
+    ] {
+        let (code, report) = report(check_app(&format!("{flags} -- ./post.sh {path}"))).await;
+        let reason = report["reason"].as_str().unwrap();
+        assert!(code == 2 && reason.contains(expected), "{reason}");
+    }
 }

@@ -50,6 +50,7 @@ const POLLS: usize = 3;
 
 /// In the reason why a run did not end.
 pub(crate) const WAITS_FOR_ADVISORY_LOCK: &str = "waits for an advisory lock";
+pub(crate) const RAISE_PATIENCE: &str = "If it is only slow, raise --patience";
 
 /// How soon the second operation of a serial run follows the first.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -315,7 +316,7 @@ impl<'a, 'b> Actors<'a, 'b> {
                 }
             });
         format!(
-            "a run did not end in {}: {}. If it is only slow, raise --patience",
+            "a run did not end in {}: {}. {RAISE_PATIENCE}",
             seconds(waits::missed(self.testbed.commands.project.patience)),
             busy.collect::<Vec<_>>().join(", and ")
         )

@@ -17,7 +17,7 @@ use crate::{
         },
         recording::selection::{Selection, WrittenTables},
         run::{
-            actors::{Conditions, WAITS_FOR_ADVISORY_LOCK},
+            actors::{Conditions, RAISE_PATIENCE, WAITS_FOR_ADVISORY_LOCK},
             calibration::Calibration,
             runner::Runner,
         },
@@ -201,13 +201,12 @@ pub(super) async fn replay(
         Ok(run) => run,
         Err(Inconclusive { reason, .. }) => {
             runner.testbed.recover().await?;
+            // The lock explains the timeout, so the hint and the output after it are left out.
+            let wait = reason.split(RAISE_PATIENCE).next();
+            let wait = wait.filter(|text| text.contains(WAITS_FOR_ADVISORY_LOCK));
             return Ok(Err(Mismatch {
-                difference: shorten(&reason, 300).trim_end_matches('.').to_owned(),
-                cause: if reason.contains(WAITS_FOR_ADVISORY_LOCK) {
-                    Cause::HeldLock
-                } else {
-                    Cause::Aborted
-                },
+                difference: shorten(wait.unwrap_or(&reason), 300).trim_end_matches('.').to_owned(),
+                cause: if wait.is_some() { Cause::HeldLock } else { Cause::Aborted },
             }));
         }
     };
