@@ -27,6 +27,10 @@ async fn a_command_that_exits_gets_the_advice_for_its_cause() {
     let setup = "--setup 'psql -Xc \"\"'";
     for (flags, advice) in [
         ("--setup ./missing".to_owned(), "was not found"),
+        (
+            r#"--setup 'printf "no \033[31mschema\033[0m found"; false'"#.to_owned(),
+            "no schema found",
+        ),
         (format!("{setup} --worker ./not-executable"), "is not executable"),
         (format!("{setup} --serve 'python3 -c \"import missing\"'"), "Its output has the cause"),
         (format!("{setup} --serve true"), "must stay in the foreground"),

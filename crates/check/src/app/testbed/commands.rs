@@ -202,7 +202,9 @@ impl Commands<'_> {
 
     /// What a program has printed from `offset` on, as the end of a message.
     pub(crate) fn output(&self, name: &str, process: &Process, offset: usize) -> String {
-        match excerpt(&self.project.secrets.mask_output(&process.output_since(offset))) {
+        // Colors go first, because one within a secret would hide it from the mask.
+        let plain = anstream::adapter::strip_str(&process.output_since(offset)).to_string();
+        match excerpt(&self.project.secrets.mask_output(&plain)) {
             output if output.is_empty() => output,
             output => format!("\nOutput of the {name}:\n  {}", output.replace('\n', "\n  ")),
         }
