@@ -1,7 +1,7 @@
 //! Every program of `tests/fixtures/apps/cases.tsv` gets its verdict on real servers.
 //! `crates/check/tests/saved_runs/` compares the whole reports, from saved runs.
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, fs};
 
 use futures_util::future::join_all;
 use serde_json::Value;
@@ -10,6 +10,7 @@ use crate::support::{
     binary::list,
     check_app_command::{lock_faults, report, shell, verdict},
     repository,
+    temp_project::TempProject,
 };
 
 const ORM_CASES: [(&str, &str); 3] =
@@ -23,6 +24,7 @@ struct Case {
     verdict: String,
     /// How often it runs at least: `ci`, `daily` or `weekly`.
     when: String,
+    folder: String,
     command: String,
 }
 
@@ -45,7 +47,13 @@ fn cases(is_selected: fn(&Case) -> bool) -> Vec<Case> {
         };
         assert!(["ci", "daily", "weekly"].contains(&when), "unknown `when`: {line}");
         let command = format!("cd {folder} && exec locklab check-app --json {arguments}");
-        Case { name: name.to_owned(), verdict: verdict.to_owned(), when: when.to_owned(), command }
+        Case {
+            name: name.to_owned(),
+            verdict: verdict.to_owned(),
+            when: when.to_owned(),
+            folder: folder.to_owned(),
+            command,
+        }
     };
     let table = repository::read("tests/fixtures/apps/cases.tsv");
     table.lines().skip(1).map(case).filter(is_selected).collect()
@@ -116,6 +124,25 @@ async fn required() {
 #[cfg(feature = "slow-tests")]
 async fn exhaustive_daily() {
     assert_cases(|case| case.when == "daily").await;
+}
+
+/// With these files, a check goes on to runs that are not among the saved ones.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn exhaustive_daily_accepted_files() {
+    let cases = cases(|_| true);
+    let programs = repository::root().join("tests/fixtures/apps");
+    for entry in fs::read_dir(repository::root().join("tests/recorded/accepted-live")).unwrap() {
+        let path = entry.unwrap().path();
+        let name = path.file_prefix().unwrap().to_str().unwrap();
+        let Case { folder, command, .. } = cases.iter().find(|case| case.name == name).unwrap();
+        let accepted = format!("{folder}/locklab-accepted.toml");
+        let project = TempProject::new(&[(&accepted, &fs::read_to_string(&path).unwrap())]);
+        let command = format!("cp -R '{}/.' . && {command}", programs.display());
+        let (code, report) = report(project.shell(&command)).await;
+        assert_eq!(code, 0, "{name}: {report:#}");
+    }
 }
 
 #[tokio::test]

@@ -58,19 +58,8 @@ fn assert_case(case: &Case) -> Report {
     let mut files = Vec::from_iter(paths.iter().filter_map(|path| fs::read_to_string(path).ok()));
     files.dedup_by_key(|file| entries(file).replace('\n', ""));
     for file in files {
-        let accepted @ Report { json, text, .. } = &case.judge(&runs, "", Some(&file));
-        // A check with accepted findings goes on to replays that may not be among the saved runs.
-        let lacks_only_replays = || {
-            // The saved runs suffice for every file of the older versions.
-            let mut older = paths[1..].iter().filter_map(|path| fs::read_to_string(path).ok());
-            older.all(|it| entries(&it) != entries(&file))
-                && accepted.items("findings").len() == 0
-                && case.judge(&runs, "--accept", None).json["result"] == "inconclusive"
-        };
-        assert!(
-            json["result"] == "pass" || lacks_only_replays(),
-            "{name} does not pass with its file:\n{file}\n{text}"
-        );
+        let Report { json, text, .. } = case.judge(&runs, "", Some(&file));
+        assert_eq!(json["result"], "pass", "{name} does not pass with its file:\n{file}\n{text}");
     }
     report
 }
@@ -149,6 +138,7 @@ fn every_saved_file_belongs_to_one_case() {
     }
     for (folder, extensions) in [
         ("accepted", &ACCEPTED_SUFFIXES[..]),
+        ("accepted-live", &ACCEPTED_SUFFIXES),
         ("runs", &[".yaml", ".yaml.gz"]),
         ("snapshots", &[".snap", ".snap.new"]),
     ] {
