@@ -38,7 +38,7 @@ const CHARTS: [Chart; 7] = [
         title: "Contention",
         description: "Share of attempts that found the lock taken",
         unit: "%",
-        lines: |steps| by_strategy(steps, |it, _| 100.0 * it.contended / it.attempts),
+        lines: |steps| by_strategy(steps, |it| 100.0 * it.contended / it.attempts),
         limit: None,
     },
     Chart {
@@ -46,7 +46,7 @@ const CHARTS: [Chart; 7] = [
         title: "Retries",
         description: "Retries per second",
         unit: "",
-        lines: |steps| by_strategy(steps, |it, step| per_second(it.retries, step)),
+        lines: |steps| rates(steps, |it| it.retries),
         limit: None,
     },
     Chart {
@@ -78,7 +78,7 @@ const CHARTS: [Chart; 7] = [
         title: "Lock wait",
         description: "Estimated p99",
         unit: "ms",
-        lines: |steps| by_strategy(steps, |it, _| 1e3 * it.wait.quantile(0.99).unwrap_or(NO_DATA)),
+        lines: |steps| by_strategy(steps, |it| 1e3 * it.wait.quantile(0.99).unwrap_or(NO_DATA)),
         limit: None,
     },
     Chart {
@@ -87,7 +87,7 @@ const CHARTS: [Chart; 7] = [
         description: "Estimated p99 of lock age, as a share of the TTL. The dashed line marks the \
             full TTL",
         unit: "%",
-        lines: |steps| by_strategy(steps, |it, _| 1e2 * it.age.quantile(0.99).unwrap_or(NO_DATA)),
+        lines: |steps| by_strategy(steps, |it| 1e2 * it.age.quantile(0.99).unwrap_or(NO_DATA)),
         limit: Some(100.0),
     },
 ];
@@ -128,14 +128,25 @@ fn by_outcome(steps: &[Step]) -> Lines {
     Outcome::VARIANTS.iter().filter_map(line).collect()
 }
 
-fn by_strategy(steps: &[Step], value: fn(&Counts, &Step) -> f64) -> Lines {
+fn by_strategy(steps: &[Step], value: fn(&Counts) -> f64) -> Lines {
     let line = |id: StrategyId| {
-        let of = |step: &Step| step.strategies[id].as_ref().map_or(NO_DATA, |it| value(it, step));
+        let of = |step: &Step| step.strategies[id].as_ref().map_or(NO_DATA, value);
         let points: Vec<(f64, f64)> = steps.iter().map(|step| (step.at, of(step))).collect();
         let has_data = points.iter().any(|(_, value)| value.is_finite());
         has_data.then(|| (id as usize, Curve { name: id.row().name.to_owned(), points }))
     };
     StrategyId::all().filter_map(line).collect()
+}
+
+/// An idle strategy has a rate of 0, whereas its shares and quantiles have a gap.
+fn rates(steps: &[Step], count: fn(&Counts) -> f64) -> Lines {
+    let mut lines = by_strategy(steps, count);
+    for (_, line) in &mut lines {
+        for ((_, value), step) in line.points.iter_mut().zip(steps) {
+            *value = if value.is_nan() { 0.0 } else { per_second(*value, step) };
+        }
+    }
+    lines
 }
 
 fn running_totals(steps: &[Step], count: fn(&Counts) -> f64) -> Lines {
@@ -178,5 +189,19 @@ mod tests {
         };
         assert_eq!(peaks("live-retries"), ["safe 30", "fenced 0"]);
         assert_eq!(peaks("live-violations"), ["safe 0", "fenced 8"]);
+    }
+
+    #[test]
+    fn retries_return_to_zero_after_a_run() {
+        let mut store = TimeSeriesStore::default();
+        let start = Instant::now();
+        for (second, retries) in (0..).zip([0.0, 30.0, 30.0]) {
+            let mut reading = Scrape::default();
+            reading.strategies[StrategyId::Safe].retries = retries;
+            store.add(start + Duration::from_secs(second), reading, BTreeMap::new());
+        }
+        let lines = rates(&TimeAxis::of(&store).steps(), |it| it.retries);
+        let values = Vec::from_iter(lines[0].1.points.iter().map(|(_, value)| *value));
+        assert!(values.ends_with(&[30.0, 0.0]), "{values:?}");
     }
 }
