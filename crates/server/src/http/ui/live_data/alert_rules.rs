@@ -99,7 +99,8 @@ fn safety_alerts(strategy: &Strategy, counts: &Counts) -> Vec<Alert> {
         && counts.oversold.max(counts.lost_updates) <= counts.age.above(1.0);
     if strategy.is_safe_on_many() {
         let (cause, fix, severity) = if !misuse.is_empty() {
-            let fix = "A lock protects only code that uses it correctly. LockMisused has the fix.";
+            let fix = "A lock protects only code that uses it correctly. For the fix, see the \
+                alert LockMisused.";
             let has_expired = counts.age.above(1.0) > 0.0;
             (
                 if has_expired { ", and some work outlasted the TTL" } else { "" },
