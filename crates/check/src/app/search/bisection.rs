@@ -1,5 +1,5 @@
 //! Measures the cause of a finding: moves its pause back until the harm disappears (Choi and Zeller,
-//! "Isolating failure-inducing thread schedules", 2002).
+//! "Isolating failure-inducing thread schedules", 2002). That takes about two more runs.
 //!
 //! ```text
 //! A: SELECT list, (B runs), SELECT count,           INSERT    no harm

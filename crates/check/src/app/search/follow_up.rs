@@ -1,4 +1,7 @@
 //! Finds the source lines of the findings, and then tries their fixes.
+//!
+//! Under a time limit, each fix first gets a short trial of three schedules, so that one fix cannot
+//! use up the time. The full trials, of every schedule with one pause, follow.
 
 use std::collections::BTreeMap;
 

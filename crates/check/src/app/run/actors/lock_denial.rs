@@ -1,4 +1,5 @@
-//! Makes the acquire of a paused holder's rival fail.
+//! Makes the acquire of a paused holder's rival fail. The holder waits before a write, and its lock
+//! is kept from expiring.
 
 use tokio::time::{self, Instant};
 

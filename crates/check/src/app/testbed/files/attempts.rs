@@ -1,7 +1,18 @@
 //! Finds out whether the commands need another layout.
 //!
 //! A check begins with mounts. If something fails, a second attempt runs in an overlay, so no setup
-//! is repeated on the real project. It counts only if what failed now succeeds.
+//! is repeated on the real project. The failure decides what happens:
+//!
+//! - A command prints EXDEV or EBUSY, the errors of a mount point. The second attempt starts at
+//!   once, and its result is reported.
+//! - The setup fails, and a folder of `files` does not exist. The setup runs again with an empty
+//!   folder. Where no overlay is possible, the first attempt already gets one.
+//! - After any other error, the second attempt counts only if what failed now succeeds. An unrelated
+//!   500 does not make a user record again in the browser.
+//!
+//! For a clean start, the overlay hides the files that the first attempt added, and shows renamed
+//! files under their old names. This covers the 20,000 paths nearest to the project's root. An
+//! incremental build may fail without the hidden files, so one more try can leave them visible.
 
 use std::{fs, mem};
 
