@@ -67,7 +67,8 @@ operations.with_guests.run = """sh sign_up.sh &&
 "#;
     let project = TempProject::new(&[("locklab.toml", settings), ("sign_up.sh", sign_up)]);
     let (code, report) = report(project.shell("exec locklab check-app --json")).await;
-    let verified = list(&report, "findings").iter().filter(|it| it["fix"]["status"] == "verified");
-    let pairs = Vec::from_iter(verified.flat_map(|finding| list(finding, "pairs")));
+    assert_eq!(report["findings"][0]["fix"]["status"], "verified", "{report:#}");
+    let advised = list(&report, "findings").iter().filter(|it| it["fix"]["status"] != "refuted");
+    let pairs = Vec::from_iter(advised.flat_map(|finding| list(finding, "pairs")));
     assert_eq!((code, pairs), (1, vec![&json!(["alone", "alone"])]), "{report:#}");
 }

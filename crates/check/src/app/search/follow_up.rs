@@ -157,8 +157,14 @@ impl Check<'_> {
                 .apply_and_search(&fix)
                 .await?;
             if trial.errors_of_pass().is_none() {
-                finding.follow_up.refuted_fix = Some(fix);
-                finding.follow_up.fix = FixResult::Untried;
+                // Left untried, its own first candidate would be advised as a likely fix.
+                let is_advised = finding.remaining_candidates().next() == Some(&fix);
+                finding.follow_up.refuted_fix = Some(fix.clone());
+                finding.follow_up.fix = if is_advised && trial != Trial::Inapplicable {
+                    FixResult::Tried(fix, trial)
+                } else {
+                    FixResult::Untried
+                };
             }
         }
         Ok(())
