@@ -28,7 +28,7 @@ async fn a_command_that_exits_gets_the_advice_for_its_cause() {
     for (flags, advice) in [
         ("--setup ./missing".to_owned(), "was not found"),
         (
-            r#"--setup 'printf "no \033[31mschema\033[0m found"; false'"#.to_owned(),
+            format!(r#"{setup} --serve 'printf "no \033[31mschema\033[0m found"; false'"#),
             "no schema found",
         ),
         (format!("{setup} --worker ./not-executable"), "is not executable"),
