@@ -1,6 +1,8 @@
 //! Backend clients for Redis, etcd, ZooKeeper and SQL databases: connection management, health
 //! probes and error classification.
 
+#[cfg(any(feature = "etcd", feature = "redis", feature = "sql", feature = "zookeeper"))]
+mod backend_timeout;
 #[doc(hidden)]
 pub mod circuit;
 #[cfg(any(feature = "etcd", feature = "redis", feature = "sql", feature = "zookeeper"))]

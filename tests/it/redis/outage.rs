@@ -1,8 +1,8 @@
 //! Redis outages, hangs and recovery: the errors that clients get, and that no lock leaks.
 
-use std::process::Stdio;
+use std::{pin::pin, process::Stdio};
 
-use futures_util::future::join_all;
+use futures_util::{FutureExt, future::join_all};
 use locklab_locks::clients::{
     circuit::State,
     metrics::Op,
@@ -12,7 +12,7 @@ use locklab_shop::strategy::{server::Store, table::STRATEGIES};
 use reqwest::StatusCode;
 use tokio::{
     process::Command,
-    time::{Duration, Instant},
+    time::{self, Duration, Instant},
 };
 
 use crate::support::{
@@ -362,4 +362,22 @@ async fn late_reply_does_not_delay_the_next_pool_user() {
     let sent = Instant::now();
     client.command::<()>(Op::Info, &redis::cmd("PING")).await.unwrap();
     assert!(sent.elapsed() < REPLY_TIMEOUT, "by the clock of tests");
+}
+
+/// The process is paused after it has queued its commands, so their timers fire before Redis has
+/// had any time to reply.
+#[tokio::test(start_paused = true)]
+async fn late_timer_is_not_an_outage() {
+    let options =
+        RedisOptions { timeout: REPLY_TIMEOUT, ..RedisOptions::new("redis://in-memory/") };
+    let client = MemoryRedis::start().client(&options).await;
+    let mut command = redis::cmd("DEBUG");
+    command.arg("SLEEP").arg("0.01");
+    let mut replies = pin!(join_all((0..10).map(|_| client.command::<()>(Op::Info, &command))));
+    assert!(replies.as_mut().now_or_never().is_none());
+    time::advance(10 * REPLY_TIMEOUT).await;
+    let replies = replies.await;
+    assert!(replies.iter().all(Result::is_ok), "{replies:?}");
+    assert_eq!(client.health().circuit(), State::Closed);
+    assert!(client.health().is_up());
 }

@@ -181,7 +181,7 @@ pub(super) fn denied_backoff(consecutive_denials: u32) -> (Duration, Duration) {
     (pause, pause.min(DENIED_BACKOFF_ON_DEMAND))
 }
 
-/// For all clients but that of Redis, whose library enforces the timeout of a command itself.
+/// For all clients but that of Redis, which records its commands itself.
 #[cfg(any(feature = "etcd", feature = "sql", feature = "zookeeper"))]
 impl ClientState {
     /// Records a command in the metrics and the circuit breaker. A rejection or a conflict counts
@@ -234,7 +234,7 @@ impl ClientState {
         classify: impl FnOnce(E) -> Result<T, BackendError>,
     ) -> Result<T, BackendError> {
         let started = time::Instant::now();
-        let result = match time::timeout(timeout, reply).await {
+        let result = match super::backend_timeout::backend_timeout(timeout, reply).await {
             Ok(reply) => reply.or_else(classify),
             Err(elapsed) => Err(self.unknown(Kind::Timeout, elapsed)),
         };

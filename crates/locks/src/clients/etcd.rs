@@ -36,6 +36,7 @@ use self::{
 };
 use crate::{
     clients::{
+        backend_timeout::backend_timeout,
         client_state::{ClientState, RECONNECT_INTERVAL},
         health::Health,
         metrics::{BackendMetrics, ErrorKind as Kind, Op},
@@ -232,44 +233,47 @@ impl EtcdClient {
         started: Instant,
         send: impl Fn(Client) -> F,
     ) -> Result<Result<T, Error>, BackendError> {
-        let until = started + self.timeout;
         let mut route = self.route.clone();
         let mut in_flight = FuturesUnordered::new();
         let mut tried_epoch = None;
         let mut last_error = None;
         let mut backoff = RESEND_AFTER;
         let mut resend_at = started + RESEND_AFTER;
-        loop {
-            tokio::select! {
-                next = next_route(&mut route, tried_epoch, self.timeout) => {
-                    let Some((member, epoch)) = next else { break };
-                    in_flight.push(send(self.members[member].clone()));
-                    tried_epoch = Some(epoch);
-                }
-                Some(answer) = in_flight.next() => match answer {
-                    Err(error) if !errors::is_server_reply(&error) => {
-                        self.client_state.probe_trigger.notify_one();
-                        if !errors::is_connection_refused(&error)
-                            && !errors::is_unauthenticated(&error)
-                        {
-                            last_error = Some(errors::error_message(&error));
-                        }
-                        if in_flight.is_empty() {
-                            // Perhaps only the connection has failed, and the member is healthy.
-                            time::sleep(RECONNECT_INTERVAL).await;
-                            tried_epoch = None;
-                        }
+        let replied = async {
+            loop {
+                tokio::select! {
+                    next = next_route(&mut route, tried_epoch, self.timeout) => {
+                        let (member, epoch) = next?;
+                        in_flight.push(send(self.members[member].clone()));
+                        tried_epoch = Some(epoch);
                     }
-                    answer => return Ok(answer),
-                },
-                () = time::sleep_until(resend_at) => {
-                    backoff *= 2;
-                    resend_at += backoff;
-                    tried_epoch = None;
+                    Some(answer) = in_flight.next() => match answer {
+                        Err(error) if !errors::is_server_reply(&error) => {
+                            self.client_state.probe_trigger.notify_one();
+                            if !errors::is_connection_refused(&error)
+                                && !errors::is_unauthenticated(&error)
+                            {
+                                last_error = Some(errors::error_message(&error));
+                            }
+                            if in_flight.is_empty() {
+                                // Perhaps only the connection has failed, and the member is healthy.
+                                time::sleep(RECONNECT_INTERVAL).await;
+                                tried_epoch = None;
+                            }
+                        }
+                        answer => return Some(answer),
+                    },
+                    () = time::sleep_until(resend_at) => {
+                        backoff *= 2;
+                        resend_at += backoff;
+                        tried_epoch = None;
+                    }
+                    () = time::sleep(PROBE_AFTER) => self.client_state.probe_trigger.notify_one(),
                 }
-                () = time::sleep(PROBE_AFTER) => self.client_state.probe_trigger.notify_one(),
-                () = time::sleep_until(until) => break,
             }
+        };
+        if let Ok(Some(answer)) = backend_timeout(self.timeout, replied).await {
+            return Ok(answer);
         }
         Err(match last_error {
             Some(why) => self.client_state.unknown(Kind::Timeout, why),

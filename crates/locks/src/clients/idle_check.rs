@@ -8,7 +8,9 @@
 //! Connections outside of pools are never idle: they carry a probe or a ping every second.
 
 use parking_lot::Mutex;
-use tokio::time::{self, Duration, Instant};
+use tokio::time::{Duration, Instant};
+
+use super::backend_timeout::backend_timeout;
 
 /// A connection whose last reply is older than this counts as idle.
 pub(super) const IDLE_AFTER: Duration = Duration::from_secs(1);
@@ -42,7 +44,7 @@ impl IdleCheck {
         // A handshake takes several round trips, so a distant server is not mistaken for a drop.
         let limit = (self.timeout / 4).min(PING_TIMEOUT_MAX).max(handshake).min(self.timeout);
         let sent = Instant::now();
-        time::timeout(limit, ping).await.unwrap_or_else(|_| {
+        backend_timeout(limit, ping).await.unwrap_or_else(|_| {
             let mut last_ping_timeout = self.last_ping_timeout.lock();
             *last_ping_timeout = Some(sent).max(*last_ping_timeout);
             false
@@ -53,6 +55,8 @@ impl IdleCheck {
 #[cfg(test)]
 mod tests {
     use std::future;
+
+    use tokio::time;
 
     use super::*;
 

@@ -22,6 +22,7 @@ mod replica_acks;
 mod request;
 mod sentinel;
 mod supervisor;
+mod timed_connection;
 mod write_coalescing;
 
 use std::{

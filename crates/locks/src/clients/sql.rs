@@ -25,7 +25,7 @@ use std::sync::Arc;
 use futures_util::future::BoxFuture;
 use parking_lot::Mutex;
 use strum::IntoStaticStr;
-use tokio::time::{self, Duration, Instant};
+use tokio::time::{Duration, Instant};
 
 pub use self::{
     connection_url::InvalidUrl,
@@ -42,6 +42,7 @@ use self::{
 };
 use crate::{
     clients::{
+        backend_timeout::backend_timeout,
         client_state::ClientState,
         health::Health,
         metrics::{BackendMetrics, ErrorKind as Kind},
@@ -238,7 +239,7 @@ impl SqlClient {
         let started = Instant::now();
         let checked_out = tokio::select! {
             biased;
-            checked_out = time::timeout_at(until, self.pool.check_out(is_urgent)) => {
+            checked_out = backend_timeout(until.saturating_duration_since(started), self.pool.check_out(is_urgent)) => {
                 checked_out.map(|link| link.map_err(Cause::from))
             }
             () = self.health.until(false) => Ok(Err((&*client_state.reason()).into())),

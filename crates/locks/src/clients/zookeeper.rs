@@ -28,6 +28,7 @@ pub use self::{
 };
 use crate::{
     clients::{
+        backend_timeout::backend_timeout,
         client_state::{ClientState, RECONNECT_INTERVAL},
         health::Health,
         metrics::{BackendMetrics, ErrorKind as Kind, Op},
@@ -122,7 +123,7 @@ impl ZooKeeperClient {
     /// If a session is opened for a future that was dropped, it expires.
     pub async fn session_apart(&self) -> Result<Client, BackendError> {
         let opened = self.connector.open(Connector::with_detached);
-        match time::timeout(self.connector.options.timeout, opened).await {
+        match backend_timeout(self.connector.options.timeout, opened).await {
             Ok(Ok(session)) => Ok(session),
             Ok(Err(error)) => Err(self.client_state.not_sent(error)),
             Err(elapsed) => Err(self.client_state.not_sent(elapsed)),
@@ -194,7 +195,7 @@ impl ZooKeeperClient {
         let is_alive = |session: &Option<Client>| {
             session.as_ref().is_some_and(|session| !session.state().is_terminated())
         };
-        time::timeout(self.connector.options.timeout, session.wait_for(is_alive)).await.ok();
+        backend_timeout(self.connector.options.timeout, session.wait_for(is_alive)).await.ok();
     }
 
     /// Waits until a session that has lost its connection has another one, at most for the timeout
@@ -207,7 +208,7 @@ impl ZooKeeperClient {
                 state = states.changed().await;
             }
         };
-        time::timeout(self.connector.options.timeout, reconnected).await.ok();
+        backend_timeout(self.connector.options.timeout, reconnected).await.ok();
     }
 }
 
@@ -281,7 +282,7 @@ impl Supervisor {
                 acl::may_create(session, self.connector.options.acls()).await
             }
         };
-        match time::timeout(self.connector.options.timeout, query).await {
+        match backend_timeout(self.connector.options.timeout, query).await {
             Ok(Ok(())) => self.connector.status(),
             Ok(Err(Error::NoAuth)) => ServerStatus::Refusing(acl::PERMISSION_DENIED.into()),
             _ => ServerStatus::Away(NO_SESSION.into()),

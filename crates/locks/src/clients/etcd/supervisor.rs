@@ -22,7 +22,9 @@ use super::{
     quota, same_cluster,
     tls::{self, MemberAddress},
 };
-use crate::clients::{client_state::ClientState, status::ServerStatus};
+use crate::clients::{
+    backend_timeout::backend_timeout, client_state::ClientState, status::ServerStatus,
+};
 
 /// What all keys of locks begin with.
 pub(super) const KEYS: &str = "locklab/";
@@ -203,7 +205,7 @@ impl Supervisor {
                 let put = put.clone();
                 in_flight.push(async move { client.txn(put).await });
                 // A member that has just got another leader may have lost the question.
-                if let Ok(Some(response)) = time::timeout(PROBE_TIMEOUT, in_flight.next()).await {
+                if let Ok(Some(response)) = backend_timeout(PROBE_TIMEOUT, in_flight.next()).await {
                     break response;
                 }
             };
@@ -211,7 +213,7 @@ impl Supervisor {
             let status = errors::server_status(&error, KEYS);
             Some(status.unwrap_or_else(|| ServerStatus::Away(errors::error_message(&error).into())))
         };
-        match time::timeout(self.timeout, check).await {
+        match backend_timeout(self.timeout, check).await {
             Ok(None) if self.are_separate.load(Ordering::Relaxed) => {
                 ServerStatus::Unfit(same_cluster::SEPARATE_CLUSTERS.into())
             }

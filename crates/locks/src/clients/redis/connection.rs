@@ -12,7 +12,7 @@ use std::{
 use bb8_redis::bb8::{Pool, RunError};
 use futures_util::future::BoxFuture;
 use redis::{FromRedisValue, Pipeline};
-use tokio::time::{self, Instant};
+use tokio::time::Instant;
 
 use super::{
     DEDICATED_POOL_SIZE, RedisClient, Reply,
@@ -22,7 +22,7 @@ use super::{
     request::Request,
 };
 use crate::{
-    clients::{metrics::Op, status::ServerStatus},
+    clients::{backend_timeout::backend_timeout, metrics::Op, status::ServerStatus},
     error::BackendError,
 };
 
@@ -102,8 +102,10 @@ impl RedisClient {
             return Err(self.client_state.unavailable(&*self.client_state.reason()));
         }
         let connected = self.manager.shared.until(Option::is_some);
-        let link =
-            Box::pin(time::timeout(self.manager.connector.timeout, connected)).await.ok().flatten();
+        let link = Box::pin(backend_timeout(self.manager.connector.timeout, connected))
+            .await
+            .ok()
+            .flatten();
         link.ok_or_else(|| self.client_state.unavailable(&*self.client_state.reason()))
     }
 
@@ -129,7 +131,8 @@ impl RedisClient {
         Box::pin(async move {
             let started = Instant::now();
             self.shared().await?;
-            let checked_out = pool.get_owned().await;
+            let checked_out = backend_timeout(self.manager.connector.timeout, pool.get_owned());
+            let checked_out = checked_out.await.unwrap_or(Err(RunError::TimedOut));
             self.client_state.metrics.pool_wait.record(started.elapsed());
             match checked_out {
                 Ok(conn) => Ok(Box::new(conn) as PooledRedisConnection),

@@ -14,7 +14,7 @@ use tokio::{
     net::{self, TcpStream, UnixStream},
     sync::Mutex,
     task,
-    time::{self, Duration, Instant},
+    time::{Duration, Instant},
 };
 use tokio_rustls::{
     TlsConnector,
@@ -24,9 +24,13 @@ use tokio_util::task::AbortOnDropHandle;
 
 use super::{
     handshake::{ConnectError, ServerId, TLS_REQUIRED, perform_handshake},
+    timed_connection::TimedConnection,
     write_coalescing::CoalescingStream,
 };
-use crate::clients::tls::{self, InvalidFiles, TlsFiles};
+use crate::clients::{
+    backend_timeout::backend_timeout,
+    tls::{self, InvalidFiles, TlsFiles},
+};
 
 /// The minimum timeout for connecting and the handshake.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(1);
@@ -100,7 +104,7 @@ impl Tcp {
         // Use the first address that accepts: the others may be unreachable.
         let first = select_ok(addresses.map(|address| Box::pin(TcpStream::connect(address))));
         let on_timeout = |_| io::Error::new(io::ErrorKind::TimedOut, TIMED_OUT);
-        let (stream, _) = time::timeout(ACCEPT_TIMEOUT, first).await.map_err(on_timeout)??;
+        let (stream, _) = backend_timeout(ACCEPT_TIMEOUT, first).await.map_err(on_timeout)??;
         // Nagle's algorithm would hold a lock's small commands back for the previous one's ACK.
         stream.set_nodelay(true)?;
         // An abandoned command must not arrive after its lease has expired. So closing the
@@ -127,7 +131,7 @@ impl Connect for Tcp {
         let handshake = TlsConnector::from(config).connect(server, stream);
         let on_timeout =
             |_| io::Error::other("the TLS handshake timed out; this port may not use TLS");
-        Ok(Box::new(time::timeout(tls.handshake, handshake).await.map_err(on_timeout)??))
+        Ok(Box::new(backend_timeout(tls.handshake, handshake).await.map_err(on_timeout)??))
     }
 }
 
@@ -209,7 +213,7 @@ impl Connector {
                 let (stream, server) = self.open().await?;
                 let (commands, bytes) = BATCH_MAX;
                 let config = AsyncConnectionConfig::new()
-                    .set_response_timeout(Some(self.timeout))
+                    .set_response_timeout(None)
                     .set_pipeline_buffer_size(commands)
                     .set_write_backpressure_boundary(bytes);
                 let stream = CoalescingStream::new(stream);
@@ -218,7 +222,8 @@ impl Connector {
             };
             let connecting = with_timeout(connect_timeout(self.timeout), connecting).await;
             let connecting = connecting.map_err(|reason| reason.at(self.connect.named()));
-            let ((connection, driver), server) = connecting?;
+            let ((inner, driver), server) = connecting?;
+            let connection = TimedConnection { inner, response_timeout: self.timeout };
             let task = AbortOnDropHandle::new(tokio::spawn(driver));
             let handshake = started.elapsed();
             let end =
@@ -251,7 +256,7 @@ impl Connector {
     /// Whether the server expects TLS where we do not speak it.
     async fn requires_tls(&self) -> bool {
         let Ok(stream) = self.connect.connect().await else { return false };
-        time::timeout(TLS_PROBE_TIMEOUT, tls::server_speaks_tls(stream)).await.unwrap_or(false)
+        backend_timeout(TLS_PROBE_TIMEOUT, tls::server_speaks_tls(stream)).await.unwrap_or(false)
     }
 
     /// What redis-rs still has to send after authentication.
@@ -265,13 +270,13 @@ pub(super) async fn with_timeout<T, E: Into<ConnectError>>(
     future: impl Future<Output = Result<T, E>>,
 ) -> Result<T, ConnectError> {
     let on_timeout = |_| ConnectError::Away(TIMED_OUT.into());
-    time::timeout(limit, future).await.map_err(on_timeout)?.map_err(Into::into)
+    backend_timeout(limit, future).await.map_err(on_timeout)?.map_err(Into::into)
 }
 
 /// A connection for commands, which is closed when its last clone is dropped.
 #[derive(Clone)]
 pub(super) struct RedisConnection {
-    pub(super) connection: MultiplexedConnection,
+    pub(super) connection: TimedConnection,
     /// Whether a reply was lost, so that the server may be in the middle of something.
     pub(super) in_doubt: bool,
     /// One reference for both, because every command has a clone of the link.
@@ -313,6 +318,8 @@ impl RedisConnection {
 
 #[cfg(test)]
 mod tests {
+    use tokio::time;
+
     use super::*;
 
     /// A server that is so far away that only those reach it who wait for long.

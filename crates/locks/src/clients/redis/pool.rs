@@ -34,6 +34,9 @@ const IDLE_MAX: Duration = Duration::from_secs(20);
 /// How often to check for such connections.
 const IDLE_INTERVAL: Duration = Duration::from_secs(10);
 
+/// How much longer than the command timeout bb8 lets a checkout wait.
+const CHECKOUT_MARGIN: Duration = Duration::from_secs(60);
+
 /// The reconnect delay.
 const RECONNECT_DELAY: Duration = Duration::from_millis(200);
 
@@ -74,7 +77,8 @@ impl ConnectionManager {
     pub(super) fn pool(&self, size: u32) -> Pool<Self> {
         Pool::builder()
             .max_size(size.max(1))
-            .connection_timeout(self.connector.timeout)
+            // A checkout has its own timeout, which excludes delays of this process.
+            .connection_timeout(self.connector.timeout + CHECKOUT_MARGIN)
             .retry_connection(false)
             // Only this PING finds out that a connection is broken.
             .test_on_check_out(true)

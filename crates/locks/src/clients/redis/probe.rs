@@ -11,6 +11,7 @@ use super::{
     connector::{Connector, RedisConnection},
     errors::{self, ServerErrorClass},
     handshake::ConnectError,
+    timed_connection::TimedConnection,
 };
 use crate::clients::{metrics::Replication, status::ServerStatus};
 
@@ -125,7 +126,7 @@ fn fullness(info: &InfoDict) -> Option<f64> {
 /// Queries the server's state. A user who may not send INFO still gets the most important facts
 /// from HELLO, since version 6. Anything unreported is assumed to be fine, until a write is
 /// rejected.
-async fn server_info(link: &mut redis::aio::MultiplexedConnection) -> InfoDict {
+async fn server_info(link: &mut TimedConnection) -> InfoDict {
     match redis::cmd("INFO").query_async(link).await {
         Ok(info) => info,
         Err(error) if !errors::is_server_reply(&error) => InfoDict::new(""),

@@ -35,7 +35,9 @@ use super::{
     pool::{ConnectionManager, MOVED},
 };
 use crate::{
-    clients::{client_state::denied_backoff, subscription::Subscription},
+    clients::{
+        backend_timeout::backend_timeout, client_state::denied_backoff, subscription::Subscription,
+    },
     error::BackendError,
 };
 
@@ -85,7 +87,7 @@ impl Subscriber {
                 () = failed => false,
             }
         };
-        if time::timeout(self.manager.connector.timeout, confirmed).await == Ok(true) {
+        if backend_timeout(self.manager.connector.timeout, confirmed).await == Ok(true) {
             return Ok(subscription);
         }
         Err(self.unavailable(channel))

@@ -117,9 +117,9 @@ impl DedicatedConnection<'_> {
         wait.arg(replicas).arg(timeout.as_millis().max(1) as u64);
         let response_timeout = self.client.manager.connector.timeout;
         // If this future is dropped, the connection is discarded.
-        self.conn.connection.set_response_timeout(timeout.saturating_add(response_timeout));
+        self.conn.connection.response_timeout = timeout.saturating_add(response_timeout);
         let confirmed = self.send(Op::Replicate, Request::Command(&wait)).await;
-        self.conn.connection.set_response_timeout(response_timeout);
+        self.conn.connection.response_timeout = response_timeout;
         let confirmed: u32 = self.read(confirmed).map_err(BackendError::into_unknown)?;
         if let Some(metrics) = &self.client.client_state.metrics.replication {
             metrics.acked(confirmed, replicas);

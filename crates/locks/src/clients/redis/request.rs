@@ -2,11 +2,10 @@
 
 use redis::{
     Cmd, ErrorKind, Pipeline, RedisError, RedisFuture, RedisResult, Script, ServerErrorKind,
-    ToRedisArgs, Value,
-    aio::{ConnectionLike, MultiplexedConnection},
+    ToRedisArgs, Value, aio::ConnectionLike,
 };
 
-use super::cluster::slots;
+use super::{cluster::slots, timed_connection::TimedConnection};
 
 /// The maximum number of attempts for a script that keeps failing with `NOSCRIPT`.
 const NOSCRIPT_ATTEMPTS_MAX: u32 = 10;
@@ -29,7 +28,7 @@ impl Request<'_> {
     }
 
     /// Sends the request to a server that has all of its keys.
-    pub(super) async fn send(self, conn: &mut MultiplexedConnection) -> RedisResult<Value> {
+    pub(super) async fn send(self, conn: &mut TimedConnection) -> RedisResult<Value> {
         match self {
             Self::Command(command) => send_command(conn, command).await,
             Self::Pipeline(pipeline) => pipeline.query_async(&mut Pipelined(conn)).await,
@@ -55,13 +54,13 @@ impl Request<'_> {
 
 /// Sends a command. `query_async` of redis-rs does the same, but puts its future into a box, and
 /// nearly all who send a command are in a box already.
-async fn send_command(conn: &mut MultiplexedConnection, command: &Cmd) -> RedisResult<Value> {
+async fn send_command(conn: &mut TimedConnection, command: &Cmd) -> RedisResult<Value> {
     conn.send_packed_command(command).await?.extract_error()
 }
 
 /// A connection for pipelines that preserves an error reply to EXEC, which means that nothing was
 /// executed. redis-rs would report it as a parse error, with an unknown outcome.
-struct Pipelined<'a>(&'a mut MultiplexedConnection);
+struct Pipelined<'a>(&'a mut TimedConnection);
 
 impl ConnectionLike for Pipelined<'_> {
     fn req_packed_command<'a>(&'a mut self, command: &'a Cmd) -> RedisFuture<'a, Value> {

@@ -29,7 +29,7 @@ use super::{
     errors,
     handshake::{ConnectError, TLS_REQUIRED},
 };
-use crate::clients::{idle_check::IDLE_AFTER, tls};
+use crate::clients::{backend_timeout::backend_timeout, idle_check::IDLE_AFTER, tls};
 
 /// How long a Sentinel may take to answer, unless commands may take long. One that does not answer
 /// must not keep us from the primary that the others name.
@@ -104,7 +104,7 @@ impl Sentinels {
             let Ok(stream) = self.open_stream(host).await else { return false };
             tls::server_speaks_tls(stream).await
         });
-        let queries = time::timeout(self.query_timeout(), join_all(queries)).await;
+        let queries = backend_timeout(self.query_timeout(), join_all(queries)).await;
         self.tls.is_none() && queries.is_ok_and(|speak| speak.contains(&true))
     }
 
@@ -163,7 +163,7 @@ impl Sentinels {
     async fn heartbeat(&self, mut sink: PubSubSink) -> RedisError {
         loop {
             time::sleep(IDLE_AFTER).await;
-            match time::timeout(self.query_timeout(), sink.ping::<Value>()).await {
+            match backend_timeout(self.query_timeout(), sink.ping::<Value>()).await {
                 Err(elapsed) => return io::Error::from(elapsed).into(),
                 Ok(Err(error)) if !errors::is_server_reply(&error) => return error,
                 // The user may lack the permission to ping.
@@ -183,7 +183,7 @@ impl Sentinels {
     }
 
     async fn subscribe(&self, host: &Host, login: &RedisConnectionInfo) -> RedisResult<PubSub> {
-        let stream = time::timeout(self.query_timeout(), self.open_stream(host)).await;
+        let stream = backend_timeout(self.query_timeout(), self.open_stream(host)).await;
         let stream = stream.map_err(io::Error::from)??;
         let mut messages = PubSub::new(login, stream).await?;
         messages.subscribe(SWITCH_MASTER_CHANNEL).await?;

@@ -16,6 +16,7 @@ use super::{
     literals,
     probe::Connection,
 };
+use crate::clients::backend_timeout::backend_timeout;
 use crate::{clients::status::ServerStatus, random::RandomSource};
 
 /// Why session locks cannot be used, and what to do.
@@ -89,7 +90,7 @@ async fn advisory_lock_problem(
     release_canary(holder).await?;
     holder.execute(AssertSqlSafe(format!("SELECT pg_advisory_lock({CANARY}, {pid})"))).await?;
     drop(listener);
-    time::timeout(timeout, pool.close()).await.map_err(io::Error::from)?;
+    backend_timeout(timeout, pool.close()).await.map_err(io::Error::from)?;
     Ok((!is_canary_freed(connection, target, pid, timeout).await?).then_some(NOT_RESET))
 }
 
@@ -133,14 +134,14 @@ async fn has_dedicated_session(
     let channel = format!("locklab_{:x}", RandomSource::default().draw::<u64>());
     listener.listen(&channel).await?;
     connection.execute(AssertSqlSafe(format!("NOTIFY {channel}"))).await?;
-    if let Ok(received) = time::timeout(timeout, listener.try_recv()).await {
+    if let Ok(received) = backend_timeout(timeout, listener.try_recv()).await {
         received?.ok_or_else(|| io::Error::from(io::ErrorKind::ConnectionReset))?;
         return Ok(true);
     }
     // Silence is no proof. But a session delivers its pending notifications before it is ready for
     // the next query, so one that is still missing after a reply was lost by a pooler.
     let unlistened = unlisten(listener.acquire().await?, &channel);
-    time::timeout(timeout, unlistened).await.map_err(io::Error::from)??;
+    backend_timeout(timeout, unlistened).await.map_err(io::Error::from)??;
     match listener.next_buffered() {
         Some(_) => Err(io::Error::new(io::ErrorKind::TimedOut, "a notification was late").into()),
         None => Ok(false),

@@ -4,7 +4,7 @@
 
 use std::sync::Arc;
 
-use tokio::time::{self, Duration, Instant};
+use tokio::time::{Duration, Instant};
 
 use super::{
     Requirements,
@@ -16,7 +16,9 @@ use super::{
     session_settings::Settings,
     single_writer,
 };
-use crate::clients::{client_state::ClientState, status::ServerStatus};
+use crate::clients::{
+    backend_timeout::backend_timeout, client_state::ClientState, status::ServerStatus,
+};
 
 /// How long it may take to look at the tables, and to make them.
 const CHECK_TIMEOUT: Duration = Duration::from_secs(60);
@@ -66,7 +68,8 @@ impl Supervisor {
         let on_timeout = |_| ServerStatus::Away("request timed out".into());
         let mut existing = self.connection.take();
         if let Some(connection) = &mut existing {
-            let pong = time::timeout(self.timeout, connection.ping()).await.map_err(on_timeout)?;
+            let pong =
+                backend_timeout(self.timeout, connection.ping()).await.map_err(on_timeout)?;
             // That this session has ended says nothing of others: it may have been idle for too
             // long.
             existing = existing.filter(|_| pong.is_ok());
@@ -75,13 +78,13 @@ impl Supervisor {
             Some(connection) => (connection, false),
             None => {
                 let opened = Connection::open(&self.target, self.timeout);
-                let opened = time::timeout(self.timeout, opened).await.map_err(on_timeout)?;
+                let opened = backend_timeout(self.timeout, opened).await.map_err(on_timeout)?;
                 (opened.map_err(|error| login_failure(&error, &self.target))?, true)
             }
         };
         if let (Connection::Postgres(connection), true) = (&mut connection, is_new) {
             let learned =
-                time::timeout(self.timeout, self.settings.detect_supported(connection)).await;
+                backend_timeout(self.timeout, self.settings.detect_supported(connection)).await;
             learned.map_err(on_timeout)?.map_err(|error| server_status(&error, Phase::Probe))?;
         }
         let check = async {
@@ -104,7 +107,7 @@ impl Supervisor {
                 Requirements::Nothing => Ok(()),
             }
         };
-        time::timeout(CHECK_TIMEOUT, check).await.map_err(on_timeout)??;
+        backend_timeout(CHECK_TIMEOUT, check).await.map_err(on_timeout)??;
         Ok(connection)
     }
 
@@ -118,7 +121,7 @@ impl Supervisor {
         };
         // The check connects, waits for a notification, and then stops listening.
         let check = pooler_check::shares_sessions(connection, target, self.timeout);
-        let result = time::timeout(3 * self.timeout, check).await;
+        let result = backend_timeout(3 * self.timeout, check).await;
         let is_dedicated = matches!(result, Ok(Ok(false)));
         let is_known = matches!(result, Ok(Ok(_)));
         self.pooler_retry = (!is_known).then(|| Instant::now() + POOLER_RETRY);

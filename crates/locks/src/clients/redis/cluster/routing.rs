@@ -7,8 +7,7 @@ use std::sync::Arc;
 
 use futures_util::future::BoxFuture;
 use redis::{
-    Cmd, ErrorKind, Pipeline, RedisError, RedisFuture, RedisResult, Value,
-    aio::{ConnectionLike, MultiplexedConnection},
+    Cmd, ErrorKind, Pipeline, RedisError, RedisFuture, RedisResult, Value, aio::ConnectionLike,
 };
 use tokio::time::{self, Duration, Instant};
 
@@ -22,6 +21,7 @@ use crate::{
             connector::RedisConnection,
             errors,
             request::Request,
+            timed_connection::TimedConnection,
         },
     },
     error::BackendError,
@@ -246,7 +246,7 @@ impl Packet<'_> {
     /// command on the connection, so both are sent together, with no other command in between.
     async fn exchange(
         self,
-        conn: &mut MultiplexedConnection,
+        conn: &mut TimedConnection,
         is_asking: bool,
     ) -> RedisResult<Vec<Value>> {
         let mut asking = redis::pipe();
