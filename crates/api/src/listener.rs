@@ -27,6 +27,7 @@ use nix::sys::resource::{Resource, getrlimit, setrlimit};
 use parking_lot::Mutex;
 use tokio::{
     net::{TcpListener, TcpStream},
+    task,
     time::{self, Duration, Instant},
 };
 use tokio_io_timeout::TimeoutStream;
@@ -36,6 +37,12 @@ use crate::{request::client::Client, service::Service};
 
 /// The most connections that are open at once. The operating system may allow fewer.
 const CONNECTIONS_MAX: usize = 10_000;
+/// The listen backlog, which the operating system may reduce. A client that finds it full waits for
+/// a second or more before it connects again.
+pub const BACKLOG: u32 = CONNECTIONS_MAX as u32;
+/// How many connections are accepted before other tasks run. Otherwise, a burst of them would fill
+/// the run queue ahead of lock holders.
+const ACCEPT_BATCH: usize = 16;
 /// Extra connections that are accepted when all others are busy, for health checks only.
 const OVERFLOW_CONNECTIONS_MAX: usize = 256;
 /// The value of `idle_since` while a request is in flight.
@@ -70,7 +77,11 @@ pub async fn serve(
 ) -> (bool, Instant) {
     let connections = Arc::new(Connections::new(stop.clone()));
     let mut accept_errors = LogThrottle::default();
-    while let Some(accepted) = stop.run_until_cancelled(listener.accept()).await {
+    for number in 1_usize.. {
+        if number.is_multiple_of(ACCEPT_BATCH) {
+            task::yield_now().await;
+        }
+        let Some(accepted) = stop.run_until_cancelled(listener.accept()).await else { break };
         match accepted {
             Ok(client) => connections.spawn_connection(&service, client),
             Err(error) => {

@@ -8,8 +8,6 @@ mod lifecycle;
 mod process_supervisor;
 mod shared_port;
 
-use tokio::net::TcpListener;
-
 pub use self::error::ServerError;
 use self::lifecycle::{Server, announce};
 use crate::telemetry::Telemetry;
@@ -32,10 +30,7 @@ pub async fn run(config: &Config, member: Option<&MemberArgs>) -> Result<(), Ser
 }
 
 async fn serve(config: &Config) -> Result<(), ServerError> {
-    let address = config.listen;
-    let listener = TcpListener::bind(address)
-        .await
-        .map_err(|source| ServerError::Listen { address, source })?;
+    let listener = shared_port::listen_exclusively(config.listen)?;
     let address = listener.local_addr()?;
     let Some(server) = Server::open(config).await? else { return Ok(()) };
     announce(config, &server.lab, address);

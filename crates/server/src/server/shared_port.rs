@@ -9,9 +9,7 @@ use std::{
 use tokio::net::{TcpListener, TcpSocket};
 
 use super::error::ServerError;
-
-/// The listen backlog.
-const BACKLOG: u32 = 1_024;
+use locklab_api::listener::BACKLOG;
 
 /// An address reserved for child processes. An exclusive bind fails, even while no child runs.
 pub(super) struct Port {
@@ -55,11 +53,29 @@ impl Port {
 }
 
 fn bind(address: SocketAddr, reuse_address: bool) -> io::Result<TcpSocket> {
-    let socket = if address.is_ipv4() { TcpSocket::new_v4()? } else { TcpSocket::new_v6()? };
-    socket.set_reuseaddr(reuse_address)?;
+    let socket = socket(address, reuse_address)?;
     socket.set_reuseport(true)?;
     socket.bind(address)?;
     Ok(socket)
+}
+
+fn socket(address: SocketAddr, reuse_address: bool) -> io::Result<TcpSocket> {
+    let socket = if address.is_ipv4() { TcpSocket::new_v4()? } else { TcpSocket::new_v6()? };
+    socket.set_reuseaddr(reuse_address)?;
+    Ok(socket)
+}
+
+/// Listens on an address that no other process may share. [`TcpListener::bind`] would have a backlog
+/// of only 128.
+///
+/// # Errors
+/// The address is in use, or does not belong to this machine.
+pub(super) fn listen_exclusively(address: SocketAddr) -> Result<TcpListener, ServerError> {
+    let listener = socket(address, true).and_then(|socket| {
+        socket.bind(address)?;
+        socket.listen(BACKLOG)
+    });
+    listener.map_err(|source| ServerError::Listen { address, source })
 }
 
 /// Listens on an address that another process has reserved as a [`Port`].
