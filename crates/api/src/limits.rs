@@ -2,4 +2,5 @@
 
 pub mod client_quota;
 pub mod in_flight;
+pub mod rejection_delay;
 pub mod single_flight;

@@ -172,6 +172,8 @@ async fn spawn_purchase(
     app: &Arc<ApiState>,
     request: Request<Body>,
 ) -> Result<InFlightPurchase, Problem> {
+    // Before any other work, so that a flood of invalid requests is paced too.
+    let ticket = app.pacer.admit().await;
     let (parts, body) = request.into_parts();
     let mut fields = Fields::read(&parts, body, PurchaseParameters::ALL).await?;
     let headers = &parts.headers;
@@ -184,6 +186,7 @@ async fn spawn_purchase(
     let address = parts.extensions.get::<Client>().map(|client| client.address);
     let Some(permit) = app.limiter.take(address) else {
         app.http.shed[Shed::Overload].increment(1);
+        app.rejection_delay.wait().await;
         return Err(Problem::overload("too many purchases in flight; retry later"));
     };
     let method = parts.method.as_str();
@@ -216,7 +219,7 @@ async fn spawn_purchase(
         }
         reply
     };
-    let purchase = app.purchases.spawn(purchase.instrument(span));
+    let purchase = app.purchases.spawn(ticket.scope(purchase.instrument(span)));
     client_guard.set_abort_handle(purchase.abort_handle());
     Ok(InFlightPurchase {
         strategy,

@@ -6,10 +6,12 @@ use tokio::sync::Semaphore;
 use tokio_util::{sync::CancellationToken, task::TaskTracker};
 
 use crate::{
-    limits::{client_quota::ClientQuota, in_flight::InFlightLimiter},
+    limits::{
+        client_quota::ClientQuota, in_flight::InFlightLimiter, rejection_delay::RejectionDelay,
+    },
     middleware::{metrics::HttpMetrics, security::Guard},
 };
-use locklab_locks::fault::FaultMetrics;
+use locklab_locks::{fault::FaultMetrics, wait::pacing::Pacer};
 use locklab_shop::{backends::Backends, order::log::PurchaseLog, shop::Shop};
 
 pub struct ApiState {
@@ -18,8 +20,11 @@ pub struct ApiState {
     pub backends: Arc<Backends>,
     pub http: HttpMetrics,
     pub faults: Arc<FaultMetrics>,
+    /// Holds back new purchases and retries while the process is overloaded.
+    pub pacer: Arc<Pacer>,
     /// Admission control for purchases in flight.
     pub limiter: Arc<InFlightLimiter>,
+    pub rejection_delay: RejectionDelay,
     /// Limits how many requests read histories at once. The others wait.
     pub readers: Arc<Semaphore>,
     /// Limits the memory of history responses that clients have not read yet.

@@ -5,6 +5,8 @@
 pub mod admission;
 pub mod fifo;
 mod on_release;
+#[doc(hidden)]
+pub mod pacing;
 
 use async_trait::async_trait;
 use enum_map::Enum;
@@ -201,12 +203,18 @@ pub async fn retry<T, E, F: Future<Output = Result<Option<T>, E>>>(
             return RetryOutcome { result, retries };
         }
         delay = retry_options.delay(retries, delay, rng);
-        let backoff = time::sleep(delay.min(remaining));
+        let backoff = backoff(delay.min(remaining), deadline);
         if retry_options.gone.run_until_cancelled(backoff).await.is_none() {
             return RetryOutcome { result, retries };
         }
         retries += 1;
     }
+}
+
+/// Sleeps for `delay`. An overloaded server may then hold the retry back, at most until `deadline`.
+async fn backoff(delay: Duration, deadline: Instant) {
+    time::sleep(delay).await;
+    pacing::admit_retry(deadline).await;
 }
 
 // Former names, kept for compatibility. Do not use them in new code.

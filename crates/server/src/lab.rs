@@ -15,7 +15,10 @@ use tokio_util::{
 use crate::http::{self, multi_process::Fleet, races::Races, state::App, ui::live_data::Live};
 use locklab_api::{
     history,
-    limits::{client_quota::ClientQuota, in_flight::InFlightLimiter, single_flight::SingleFlight},
+    limits::{
+        client_quota::ClientQuota, in_flight::InFlightLimiter, rejection_delay::RejectionDelay,
+        single_flight::SingleFlight,
+    },
     middleware::{metrics::HttpMetrics, security::Guard},
     product_lookup,
     state::ApiState,
@@ -153,6 +156,8 @@ fn app(
         shop: Arc::clone(lab.shop()),
         backends: Arc::clone(lab.backends()),
         faults: Arc::clone(lab.faults()),
+        pacer: http.pacer(),
+        rejection_delay: RejectionDelay::default(),
         limiter: InFlightLimiter::new(config.max_in_flight as usize, http.shed.clone()),
         http,
         readers: Arc::new(Semaphore::new(product_lookup::READERS_MAX)),

@@ -16,6 +16,7 @@ use strum::IntoStaticStr;
 use tokio::time::Duration;
 
 use crate::middleware::security::MUTATING_ROUTES;
+use locklab_locks::wait::pacing::Pacer;
 use locklab_shop::metrics::{definitions as def, exporter::Exporter};
 
 /// Why a purchase was shed: rejected or aborted.
@@ -51,6 +52,13 @@ impl HttpMetrics {
             shed: def::REQUESTS_SHED.counters(exporter.registry(), &[], "reason"),
             exporter,
         }
+    }
+
+    /// Creates the gates of a server, which record their waits here.
+    pub fn pacer(&self) -> Arc<Pacer> {
+        let wait =
+            |gate| def::SCHEDULER_WAIT.histogram(self.exporter.registry(), &[("gate", gate)]);
+        Pacer::new(wait("request"), wait("retry"))
     }
 
     /// The histogram for a response, created at 0 on first use.

@@ -4,7 +4,7 @@ use std::{mem, pin::pin};
 
 use tokio::time::{self, Duration, Instant};
 
-use super::{RetryOptions, RetryOutcome, Waitable};
+use super::{RetryOptions, RetryOutcome, Waitable, backoff};
 use crate::{clients::subscription::Subscription, name::Name};
 
 /// The minimum interval between checks of the holder's remaining TTL.
@@ -20,6 +20,8 @@ const POLL_INTERVAL_MIN: Duration = Duration::from_millis(1);
 /// Every `cap`, one waiter per process checks the remaining TTL, because the lease may be released
 /// without a notification, or be followed by a shorter one. While the subscription's connection is
 /// down, that check runs every `base`.
+///
+/// A notified waiter is not paced: it is the next holder, and each release wakes only one.
 ///
 /// # Cancellation
 /// Dropping the future drops the running `attempt`, and is as safe as dropping that. An unused
@@ -50,7 +52,8 @@ pub async fn on_release<T, E, F: Future<Output = Result<Option<T>, E>>>(
             }
             Some(_) => {}
         }
-        let pause = time::sleep_until(deadline.min(Instant::now() + interval));
+        let remaining = deadline.saturating_duration_since(Instant::now());
+        let pause = backoff(interval.min(remaining), deadline);
         if retry_options.gone.run_until_cancelled(pause).await.is_none() {
             return outcome;
         }

@@ -31,6 +31,10 @@ const RATIO: Kind = Kind::Histogram(&[
     0.1, 0.25, 0.5, 0.75, 0.9, 1.0, 1.5, 2.0, 5.0, 10.0, 30.0, 100.0, 1e3, 1e4, 1e5, 1e6,
 ]);
 
+/// Buckets for the wait at a gate, in seconds: from one round of the scheduler to the default `wait`.
+const SCHEDULER_SECONDS: Kind =
+    Kind::Histogram(&[0.001, 0.005, 0.025, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0]);
+
 definitions! {
     HTTP_REQUEST_DURATION: "http_server_request_duration_seconds", HTTP_SECONDS,
         "Measures HTTP request latency, until the response headers are sent. Status 499 means that \
@@ -41,6 +45,9 @@ definitions! {
     REQUESTS_SHED: "locklab_requests_shed_total", Kind::Counter,
         "Counts purchases that Locklab rejected or cancelled to shed load. The reason `forsaken` \
          means that the client had disconnected, so Locklab cancelled its purchase.";
+    SCHEDULER_WAIT: "locklab_scheduler_wait_seconds", SCHEDULER_SECONDS,
+        "Measures how long a new purchase (`request`) or a `retry` waited because Locklab had more \
+         work than CPU. This is Locklab's own delay, and not the cost of a lock.";
     PURCHASES: "locklab_purchases_total", Kind::Counter,
         "Counts completed purchases, by strategy and outcome. Shed requests, cancelled requests \
          and idempotent replays are not counted.";

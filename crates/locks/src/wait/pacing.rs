@@ -1,0 +1,145 @@
+//! Pacing: under overload, work in progress runs before new work.
+//!
+//! Tokio runs ready tasks in FIFO order. Behind thousands of new requests and retries, each round
+//! trip of a lock holder would wait for all of them, so the hold time would grow with the number of
+//! clients. Instead, new requests and retries wait at a *gate*, which lets a few of them into the
+//! run queue at a time. No permit is held across I/O, so a distant backend is not throttled.
+//!
+//! Only a task within [`Ticket::scope`] is paced. Users of the library and the simulator are not.
+//!
+//! Internal to Locklab: any version may change or remove these items.
+
+use std::sync::{
+    Arc,
+    atomic::{AtomicUsize, Ordering},
+};
+
+use metrics::Histogram;
+use tokio::{
+    sync::Semaphore,
+    task,
+    time::{self, Instant},
+};
+
+/// Up to this many concurrent requests bypass the gates: they cannot make the run queue long.
+const UNPACED_MAX: usize = 64;
+/// How many tasks a gate admits in one round of the scheduler. More would lengthen each round, and
+/// fewer would leave too few commands to pipeline.
+const GATE_PERMITS: usize = 8;
+
+tokio::task_local! {
+    /// The ticket of the request that this task serves. `None` while the task is exempt.
+    static TICKET: Option<Ticket>;
+}
+
+/// The gates of one server.
+pub struct Pacer {
+    /// The number of tickets: requests that wait at a gate, or have been admitted.
+    tickets: AtomicUsize,
+    requests: Gate,
+    /// A gate of their own, so that neither retries nor new requests can starve the other.
+    retries: Gate,
+}
+
+impl Pacer {
+    /// Creates gates that record the wait of each new request, and of each retry.
+    #[must_use]
+    pub fn new(request_wait: Histogram, retry_wait: Histogram) -> Arc<Self> {
+        Arc::new(Self {
+            tickets: AtomicUsize::new(0),
+            requests: Gate::new(request_wait),
+            retries: Gate::new(retry_wait),
+        })
+    }
+
+    /// Waits until a new request may start.
+    ///
+    /// # Cancellation
+    /// Dropping the future leaves the gate.
+    pub async fn admit(self: &Arc<Self>) -> Ticket {
+        self.tickets.fetch_add(1, Ordering::Relaxed);
+        let ticket = Ticket(Arc::clone(self));
+        match self.is_active() {
+            true => self.requests.pass().await,
+            false => self.requests.wait.record(0.0),
+        }
+        ticket
+    }
+
+    fn is_active(&self) -> bool {
+        self.tickets.load(Ordering::Relaxed) > UNPACED_MAX
+    }
+}
+
+/// Counts a request as concurrent, until it is dropped.
+#[must_use]
+pub struct Ticket(Arc<Pacer>);
+
+impl Ticket {
+    /// Paces the retries of `future`.
+    pub fn scope<F: Future>(self, future: F) -> impl Future<Output = F::Output> {
+        TICKET.scope(Some(self), future)
+    }
+}
+
+impl Drop for Ticket {
+    fn drop(&mut self) {
+        self.0.tickets.fetch_sub(1, Ordering::Relaxed);
+    }
+}
+
+/// Runs `future` without pacing. For a task that holds a lock while it waits for another.
+pub fn exempt<F: Future>(future: F) -> impl Future<Output = F::Output> {
+    TICKET.scope(None, future)
+}
+
+/// Whether this task is paced now, because its server has too many concurrent requests.
+#[must_use]
+pub fn is_active() -> bool {
+    let is_active = |ticket: &Option<Ticket>| ticket.as_ref().is_some_and(|it| it.0.is_active());
+    TICKET.try_with(is_active).unwrap_or(false)
+}
+
+/// Waits until this task may retry, but no longer than `deadline`.
+pub(super) async fn admit_retry(deadline: Instant) {
+    let pacer = TICKET.try_with(|ticket| ticket.as_ref().map(|it| Arc::clone(&it.0)));
+    let Ok(Some(pacer)) = pacer else { return };
+    match pacer.is_active() {
+        true => time::timeout_at(deadline, pacer.retries.pass()).await.unwrap_or_default(),
+        false => pacer.retries.wait.record(0.0),
+    }
+}
+
+/// A FIFO queue in front of the run queue.
+struct Gate {
+    permits: Semaphore,
+    wait: Histogram,
+}
+
+impl Gate {
+    fn new(wait: Histogram) -> Self {
+        Self { permits: Semaphore::new(GATE_PERMITS), wait }
+    }
+
+    async fn pass(&self) {
+        let _timer = WaitTimer { histogram: &self.wait, started: Instant::now() };
+        let _permit = self.permits.acquire().await;
+        // Tokio polls for I/O and runs all ready tasks before it resumes this one.
+        task::yield_now().await;
+    }
+}
+
+/// Records a wait on drop, because the longest waits end by a deadline or a disconnect.
+struct WaitTimer<'a> {
+    histogram: &'a Histogram,
+    started: Instant,
+}
+
+impl Drop for WaitTimer<'_> {
+    fn drop(&mut self) {
+        self.histogram.record(self.started.elapsed());
+    }
+}
+
+#[cfg(test)]
+mod tests;
