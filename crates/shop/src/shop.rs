@@ -4,6 +4,7 @@
 //! write, release. Lock-free strategies implement the whole purchase themselves.
 
 mod acquire;
+mod attempt_limit;
 pub mod contention;
 mod critical_section;
 pub mod factory;
@@ -32,7 +33,8 @@ use tokio::{
 };
 
 use self::{
-    fifo::LockQueues, locked_purchase::LockedPurchase, reset::Resets, stuck_locks::StuckLocks,
+    attempt_limit::AttemptLimit, fifo::LockQueues, locked_purchase::LockedPurchase, reset::Resets,
+    stuck_locks::StuckLocks,
 };
 use crate::{
     history::{EventKind, recorder::Recorder},
@@ -81,6 +83,7 @@ pub struct Shop {
     stocks: Stocks,
     redis: Arc<RedisClient>,
     lines: LockQueues,
+    attempt_limits: EnumMap<StrategyId, AttemptLimit>,
     resets: Resets,
     latest: RecentProducts,
     last_snapshot: SnapshotCache,
@@ -107,6 +110,7 @@ impl Shop {
             redis: Arc::clone(&dependencies.backends.redis),
             stocks: Stocks::new(dependencies.backends, dependencies.history, dependencies.keep),
             lines: fifo::lines(),
+            attempt_limits: EnumMap::default(),
             resets: Resets::default(),
             latest: RecentProducts::default(),
             last_snapshot: SnapshotCache::default(),

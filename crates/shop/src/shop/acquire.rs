@@ -8,6 +8,7 @@ use tokio::time::{self, Duration, Instant};
 use tracing::{Instrument, Span};
 
 use super::{
+    attempt_limit,
     fifo::{LeaseRequirements, LockTurn, TransferableLease},
     lock_scope,
     locked_purchase::LockedPurchase,
@@ -27,10 +28,10 @@ use crate::{
 use locklab_locks::{
     error::BackendError,
     lease::{Acquired, Lease},
-    lock::{Group, Votes},
+    lock::{Group, Votes, WaitLimit},
     name::Name,
     step::Step,
-    wait::{RetryOptions, RetryOutcome, RetryPolicy},
+    wait::{RetryOptions, RetryOutcome, RetryPolicy, pacing},
 };
 
 /// A lease that an order has just received.
@@ -77,7 +78,13 @@ impl LockedPurchase<'_> {
                 let group = self.group(&held);
                 // Pinned, so that it is not copied into the span.
                 let acquired = pin!(self.acquire(item, until, group.as_deref()));
-                match acquired.instrument(span).await {
+                let acquired = acquired.instrument(span);
+                let lease = match held.is_empty() {
+                    true => acquired.await,
+                    // Any delay would lengthen the hold of the earlier locks.
+                    false => pacing::exempt(acquired).await,
+                };
+                match lease {
                     Some(lease) => held.push(lease),
                     None => break,
                 }
@@ -227,19 +234,34 @@ impl LockedPurchase<'_> {
         until: Instant,
         group: Option<&Group>,
     ) -> Acquisition {
-        let Self { order, manager, stock, metrics, .. } = *self;
+        let Self { order, manager, shop, stock, metrics, .. } = *self;
         let product = &order.items[item].product;
         let wait = until.saturating_duration_since(Instant::now());
         let retry_options = RetryOptions { wait, ..order.patience.clone() };
         let options = &order.lease_options();
         let last_attempt = &Mutex::new(LastAttempt::default());
         let attempt = |limit| async move {
+            let mut permit = None;
+            // An attempt that waits in the backend's queue would keep its permit from the others.
+            if Option::<WaitLimit<'_>>::is_none(&limit) && attempt_limit::applies_to(order) {
+                // Boxed, so that other purchases need no room for it.
+                match Box::pin(shop.attempt_limits[order.strategy].admit(order, until)).await {
+                    Ok(granted) => permit = Some(granted),
+                    Err(error) => {
+                        metrics.attempts[Attempted::of_error(&error)].increment(1);
+                        return last_attempt.lock().update(order, Err(error)).map(|_| None);
+                    }
+                }
+            }
             // Read before the lease is requested, at each attempt: see `Generation`.
             let generation = open_generation(product, stock.generation(product).await)?;
             let requested_at = Instant::now();
             let scoped = lock_scope::scoped(manager, order.strategy, generation.lineage());
             let manager = scoped.as_deref().unwrap_or(manager);
             let acquired = manager.attempt_in(name, options, group, limit).await;
+            if let (Some(permit), Ok(_)) = (permit, &acquired) {
+                permit.replied();
+            }
             metrics.attempts[attempt_outcome(&acquired)].increment(1);
             let lease = last_attempt.lock().update(order, acquired)?;
             Ok(lease.map(|lease| NewLease::new(lease, generation, requested_at)))

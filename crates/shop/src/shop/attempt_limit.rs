@@ -1,0 +1,192 @@
+//! An adaptive limit on the concurrent attempts to acquire the locks of one strategy.
+//!
+//! If the backend is slower than Locklab, thousands of attempts would queue there. A holder's
+//! commands would wait behind them, and time out although the backend is healthy. So the excess
+//! waits here. The limit grows for as long as attempts do not get slower, so a backend that is
+//! merely distant is not throttled.
+
+use parking_lot::Mutex;
+use tokio::{
+    sync::{Semaphore, SemaphorePermit},
+    time::{self, Duration, Instant},
+};
+
+use crate::{
+    order::Order,
+    strategy::server::{Backend, Store},
+};
+use locklab_locks::{error::BackendError, wait::pacing};
+
+/// The initial and the lowest limit.
+const LIMIT_MIN: usize = 8;
+/// An attempt that takes more than this many times as long as the fastest one has queued.
+const LATENCY_TOLERANCE: u32 = 2;
+/// The minimum wait for a permit, because an order makes one attempt even at its deadline.
+const WAIT_MIN: Duration = Duration::from_secs(1);
+
+/// Whether the next attempt of an order needs a permit.
+pub(super) fn applies_to(order: &Order) -> bool {
+    let row = order.strategy.row();
+    // Redis is faster than Locklab, so a wait here would report Locklab's delay as the lock's.
+    let uses_only_redis = row.backend == Backend::Redis && row.store == Store::Redis;
+    // An attempt with an injected pause would keep its permit from the others.
+    !uses_only_redis && order.faults.is_empty() && pacing::is_active()
+}
+
+pub(super) struct AttemptLimit {
+    permits: Semaphore,
+    window: Mutex<Window>,
+}
+
+/// What is known since the last moment without any attempts.
+struct Window {
+    limit: usize,
+    /// Attempts that wait for a permit, or have one.
+    attempts: usize,
+    fastest: Duration,
+}
+
+impl Default for Window {
+    fn default() -> Self {
+        Self { limit: LIMIT_MIN, attempts: 0, fastest: Duration::MAX }
+    }
+}
+
+impl Default for AttemptLimit {
+    fn default() -> Self {
+        Self { permits: Semaphore::new(LIMIT_MIN), window: Mutex::default() }
+    }
+}
+
+impl AttemptLimit {
+    /// Waits in FIFO order until an attempt of `order` may be sent.
+    ///
+    /// # Errors
+    /// [`BackendError::Contended`]: the order gave up at `until`, or its client has disconnected.
+    ///
+    /// # Cancellation
+    /// Dropping the future leaves the queue.
+    pub(super) async fn admit(
+        &self,
+        order: &Order,
+        until: Instant,
+    ) -> Result<AttemptPermit<'_>, BackendError> {
+        let permit = time::timeout_at(until.max(Instant::now() + WAIT_MIN), self.acquire());
+        let permit = order.patience.gone.run_until_cancelled(permit).await;
+        permit.and_then(Result::ok).ok_or_else(|| BackendError::Contended {
+            backend: order.strategy.row().backend.into(),
+            cause: "too many lock requests are queued. Use fewer clients, or send a longer `wait`"
+                .into(),
+        })
+    }
+
+    async fn acquire(&self) -> AttemptPermit<'_> {
+        self.window.lock().attempts += 1;
+        let mut attempt = AttemptPermit { limit: self, permit: None, started: Instant::now() };
+        attempt.permit = self.permits.acquire().await.ok();
+        attempt.started = Instant::now();
+        attempt
+    }
+}
+
+/// The right to one attempt, until it is dropped.
+pub(super) struct AttemptPermit<'a> {
+    limit: &'a AttemptLimit,
+    permit: Option<SemaphorePermit<'a>>,
+    started: Instant,
+}
+
+impl AttemptPermit<'_> {
+    /// Adjusts the limit after the backend has replied. A failure says nothing about its latency.
+    pub(super) fn replied(mut self) {
+        let latency = self.started.elapsed();
+        let mut window = self.limit.window.lock();
+        window.fastest = window.fastest.min(latency);
+        if latency <= window.fastest * LATENCY_TOLERANCE {
+            if window.attempts > window.limit {
+                window.limit += 1;
+                self.limit.permits.add_permits(1);
+            }
+        } else if window.limit > LIMIT_MIN
+            && let Some(permit) = self.permit.take()
+        {
+            window.limit -= 1;
+            permit.forget();
+        }
+    }
+}
+
+impl Drop for AttemptPermit<'_> {
+    fn drop(&mut self) {
+        drop(self.permit.take());
+        let mut window = self.limit.window.lock();
+        window.attempts -= 1;
+        if window.attempts == 0 {
+            // The backend's latency may change, for example in a failover.
+            self.limit.permits.forget_permits(window.limit - LIMIT_MIN);
+            *window = Window::default();
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::cell::Cell;
+
+    use futures_util::{FutureExt, future::join_all};
+
+    use super::*;
+
+    const CLIENTS: usize = 1_000;
+    const LATENCY: Duration = Duration::from_millis(20);
+
+    /// The most attempts that are at the backend at once, while each client makes ten.
+    async fn peak_concurrency(limit: &AttemptLimit, backend: impl AsyncFn()) -> usize {
+        let concurrent = Cell::new(0);
+        let peak = Cell::new(0);
+        let client = async |_| {
+            for _ in 0..10 {
+                let permit = limit.acquire().await;
+                concurrent.update(|count| count + 1);
+                peak.update(|peak| peak.max(concurrent.get()));
+                backend().await;
+                concurrent.update(|count| count - 1);
+                permit.replied();
+            }
+        };
+        join_all((0..CLIENTS).map(client)).await;
+        peak.get()
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn distant_backend_is_not_throttled() {
+        let limit = AttemptLimit::default();
+        let peak = peak_concurrency(&limit, async || time::sleep(LATENCY).await).await;
+        assert!(peak > CLIENTS * 9 / 10, "{peak}");
+        assert_eq!(limit.permits.available_permits(), LIMIT_MIN, "it starts over when idle");
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn saturated_backend_gets_a_short_queue() {
+        let workers = Semaphore::new(4);
+        let backend = async || {
+            let _worker = workers.acquire().await;
+            time::sleep(LATENCY).await;
+        };
+        let peak = peak_concurrency(&AttemptLimit::default(), backend).await;
+        assert!(peak <= 2 * LIMIT_MIN, "{peak}");
+    }
+
+    #[tokio::test]
+    async fn dropped_attempt_leaks_nothing() {
+        let limit = AttemptLimit::default();
+        let mut attempts: Vec<_> = (0..CLIENTS).map(|_| Box::pin(limit.acquire())).collect();
+        let permits: Vec<_> = attempts.iter_mut().filter_map(FutureExt::now_or_never).collect();
+        assert_eq!(permits.len(), LIMIT_MIN);
+        // The permits go to attempts that are never polled again.
+        drop(permits);
+        drop(attempts);
+        assert_eq!(limit.permits.available_permits(), LIMIT_MIN);
+        assert_eq!(limit.window.lock().attempts, 0);
+    }
+}
