@@ -20,6 +20,8 @@ pub mod sentinel;
 pub mod snapshot;
 #[cfg(feature = "zookeeper")]
 pub mod zookeeper;
+#[cfg(feature = "zookeeper")]
+mod zookeeper_installation;
 
 use std::{
     fs::Permissions,

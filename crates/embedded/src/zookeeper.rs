@@ -1,6 +1,6 @@
-//! An embedded ZooKeeper ensemble of one or more servers, from Debian's package.
+//! An embedded ZooKeeper ensemble of one or more servers.
 
-use std::{net::SocketAddr, path::Path};
+use std::net::SocketAddr;
 
 use futures_util::future::{join_all, try_join_all};
 use tokio::{
@@ -13,22 +13,28 @@ use zookeeper_client::{Acl, Client, Permission};
 
 use super::{
     Embedded, EmbeddedError, PROBE_TIMEOUT, StopMode, folder, free_address, on_free_ports,
-    programs::{is_installed, parse_version},
+    programs::parse_version, zookeeper_installation::Installation,
 };
 use locklab_locks::token::OwnerToken;
 
 const PROGRAM: &str = "java";
-/// The library with the server. It names the other libraries that the server needs.
-const SERVER: &str = "/usr/share/java/zookeeper.jar";
-/// The library that makes the server log to its standard error.
-const LOG: &str = "/usr/share/java/slf4j-simple.jar";
 /// The class of the server.
 const CLASS: &str = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
 /// ZooKeeper's unit of time, in ms. A session lasts for 2 to 20 of them.
 const TICK_TIME: u32 = 500;
+/// The settings of Logback, the logger in Apache's release. Without them, it logs every request.
+const LOGBACK: &str = r#"<configuration>
+  <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
+    <target>System.err</target>
+    <encoder><pattern>%level %logger - %message%n</pattern></encoder>
+  </appender>
+  <root level="WARN"><appender-ref ref="stderr"/></root>
+</configuration>
+"#;
 
 const MISSING: &str = "ZooKeeper is not installed. Install it (Debian, Ubuntu: apt-get install \
-    zookeeper default-jre-headless)";
+    zookeeper default-jre-headless; macOS: brew install zookeeper; elsewhere: install Java, and add \
+    bin/ of Apache's binary release to PATH)";
 
 /// Starts an ensemble of `servers` servers on free loopback ports, in temporary folders, and waits
 /// until every one serves. A single server starts faster, because it has no leader to elect.
@@ -36,13 +42,14 @@ const MISSING: &str = "ZooKeeper is not installed. Install it (Debian, Ubuntu: a
 /// # Errors
 /// ZooKeeper or Java is not installed, or a server did not start.
 pub async fn start(servers: usize) -> Result<Vec<Embedded>, EmbeddedError> {
-    if ![SERVER, LOG].iter().all(|jar| Path::new(jar).exists()) || !is_installed(PROGRAM) {
-        return Err(EmbeddedError::NotInstalled(MISSING));
-    }
-    on_free_ports(|| start_once(servers)).await
+    let installation = Installation::find().ok_or(EmbeddedError::NotInstalled(MISSING))?;
+    on_free_ports(|| start_once(&installation, servers)).await
 }
 
-async fn start_once(servers: usize) -> Result<Vec<Embedded>, EmbeddedError> {
+async fn start_once(
+    installation: &Installation,
+    servers: usize,
+) -> Result<Vec<Embedded>, EmbeddedError> {
     let addresses = (0..servers).map(|_| free_address(PROGRAM)).collect::<Result<Vec<_>, _>>()?;
     let mut peers = String::new();
     if servers > 1 {
@@ -53,7 +60,8 @@ async fn start_once(servers: usize) -> Result<Vec<Embedded>, EmbeddedError> {
             peers += &format!("server.{id}={peer}:{}\n", election.port());
         }
     }
-    let spawn = addresses.iter().zip(1..).map(|(address, id)| spawn(*address, id, &peers));
+    let spawn =
+        addresses.iter().zip(1..).map(|(address, id)| spawn(installation, *address, id, &peers));
     let spawned = try_join_all(spawn).await?;
     // Waits for all servers, even if one fails: dropping the others would end them too early to say
     // why.
@@ -76,10 +84,16 @@ fn escaped(text: &str) -> String {
 }
 
 /// Starts one server of the ensemble. `peers` lists the addresses of all.
-async fn spawn(address: SocketAddr, id: usize, peers: &str) -> Result<Embedded, EmbeddedError> {
+async fn spawn(
+    installation: &Installation,
+    address: SocketAddr,
+    id: usize,
+    peers: &str,
+) -> Result<Embedded, EmbeddedError> {
     let folder = folder(PROGRAM)?;
     let data = folder.path().join("data");
     let config = folder.path().join("zoo.cfg");
+    let logback = folder.path().join("logback.xml");
     let port = address.port();
     // All clients come from the same address, for which ZooKeeper would allow only 60 connections.
     // The limits for starting and for following the leader are long, because the machine may be
@@ -104,18 +118,21 @@ async fn spawn(address: SocketAddr, id: usize, peers: &str) -> Result<Embedded, 
     std::fs::create_dir(&data).map_err(failed)?;
     std::fs::write(data.join("myid"), id.to_string()).map_err(failed)?;
     std::fs::write(&config, lines).map_err(failed)?;
-    let arguments = [
+    std::fs::write(&logback, LOGBACK).map_err(failed)?;
+    let command = [
+        installation.java.as_str(),
         "-Xmx64m",
         // These options save memory and make the start faster, for a server with little to do.
         "-XX:+UseSerialGC",
         "-XX:TieredStopAtLevel=1",
         "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
+        &format!("-Dlogback.configurationFile={}", logback.display()),
         "-cp",
-        &format!("{SERVER}:{LOG}"),
+        &installation.class_path,
         CLASS,
         &config.display().to_string(),
     ];
-    let command: Vec<String> = [PROGRAM].into_iter().chain(arguments).map(str::to_owned).collect();
+    let command = command.map(str::to_owned);
     let url = format!("zookeeper://{address}");
     Embedded::spawn([], PROGRAM, address, url, StopMode::Kill, folder, &command).await
 }

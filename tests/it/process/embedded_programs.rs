@@ -58,6 +58,30 @@ async fn the_first_server_in_path_is_started() {
     }
 }
 
+/// Apache's binary release, and Homebrew's package, which is linked into `PATH` without its Java.
+#[tokio::test]
+async fn zookeeper_is_found_through_its_start_script() {
+    let apache = "touch zk/bin/zkServer.sh; ln -s zk/bin bin; mv java bin";
+    let homebrew = "touch zk/bin/zkServer; mkdir -p bin opt/openjdk/bin; \
+        ln -s ../zk/bin/zkServer bin; mv java opt/openjdk/bin";
+    let java = STAND_IN.replace("the stand-in ran", "$*");
+    for (install, libraries) in [(apache, "zk/lib"), (homebrew, "zk/libexec/lib")] {
+        let arguments = ["oversell", "--json", "--lock=zookeeper"];
+        let (mut scenario, directory) = command_with_wrapper("java", &java, &arguments);
+        let prefix = directory.path().canonicalize().unwrap();
+        let script = format!(
+            "mkdir -p zk/bin {libraries}; touch {libraries}/zookeeper-3.9.4.jar; {install}
+            for it in env redis-server rm sh; do ln -s $(command -v $it) bin; done"
+        );
+        let mut shell = Command::new("sh");
+        assert!(shell.args(["-ec", &script]).current_dir(&prefix).status().unwrap().success());
+        scenario.env("PATH", prefix.join("bin"));
+        let printed = printed(scenario).await;
+        let class_path = format!("-cp {}/{libraries}/* ", prefix.display());
+        assert!(printed.contains(&class_path), "{printed}");
+    }
+}
+
 /// Root's `PATH` may lead into its home directory, which the user `postgres` cannot enter.
 #[tokio::test]
 async fn a_server_that_its_user_cannot_execute_is_skipped() {

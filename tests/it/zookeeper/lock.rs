@@ -232,7 +232,9 @@ async fn embedded_zookeeper_starts_and_stops_with_locklab() {
     server.post(BUY).await.assert_outcome("sold");
     assert_eq!(server.strategy("zookeeper").await["available"], true);
     let is_java = |process: &Process| {
-        process.cmdline().is_ok_and(|command| command.first().is_some_and(|it| it == "java"))
+        process
+            .cmdline()
+            .is_ok_and(|command| command.first().is_some_and(|it| it.ends_with("/java")))
     };
     // Its guard is between them.
     let is_ours = |pid: &i32| parent(*pid).and_then(parent) == Some(server.pid());
