@@ -9,7 +9,13 @@ QUICK := --release --locked --package locklab --config scripts/quick-build.toml
 # `make binary` also optimizes the checkers. Later builds keep that, so that they do not replace its binary.
 QUICK += $(if $(filter binary,$(MAKECMDGOALS))$(wildcard target/release/.optimized),--config scripts/optimized-check.toml)
 
-run: $(if $(ALL),build) $(if $(EMBED),install-servers,install-run) ## build and start Locklab on 127.0.0.1:8080, with an embedded Redis. SERVERS=3 starts three processes, EMBED=all all backends
+# `make run` installs only the backends that it starts.
+BACKENDS := etcd zookeeper postgres mysql
+COMMA := ,
+EMBEDDED := $(subst $(COMMA), ,$(EMBED))
+INSTALL_EMBEDDED := $(addprefix install-,$(if $(filter all,$(EMBEDDED)),backends,run $(filter $(BACKENDS),$(EMBEDDED))))
+
+run: $(INSTALL_EMBEDDED) $(if $(ALL),build) ## build and start Locklab on 127.0.0.1:8080, with an embedded Redis. SERVERS=3 starts three processes, EMBED=all all backends
 	cargo run $(QUICK) $(if $(ALL),,--no-default-features) -- $(if $(SERVERS),--servers $(SERVERS)) $(if $(EMBED),--embed '$(EMBED)')
 
 # Only the command line sets this: a variable in the environment must not skip tests.
@@ -17,6 +23,7 @@ ONLY :=
 # The slow tests are compiled only if some will run.
 export TEST_FEATURES ?= $(if $(ONLY)$(filter test-all,$(MAKECMDGOALS)),slow-tests)
 test: install-build ## run unit tests and most integration tests, on real servers. ONLY selects any test by name
+	@[ "$$(uname)" = Linux ] || { echo "The tests need Linux. Run them in a Debian virtual machine or container." >&2; exit 1; }
 	@# Installs mostly wait for downloads, so they run beside the compiler.
 	@printf '%s\n' install-test test-build | xargs -n 1 -P 2 $(MAKE) --no-print-directory --old-file=install-build
 	@scripts/test '$(ONLY)'

@@ -8,14 +8,35 @@ install-run:
 install-build: install-run
 
 # The backends of all strategies, and libfaketime for clock steps.
-install-backends: install-build
-	@scripts/need redis-server redis-server
+install-backends: install-build $(BACKENDS:%=install-%) install-faketime
+
+# Locklab runs without these. Each rule looks where crates/embedded does.
+install-etcd: export NEED_WARNING = etcd is missing. Install it with `brew install etcd`, or from https://etcd.io
+install-etcd:
 	@scripts/need etcd etcd-server
-	@scripts/need java default-jre-headless
-	@scripts/need /usr/share/java/zookeeper.jar zookeeper
-	@ls /usr/lib/postgresql/*/bin/initdb >/dev/null 2>&1 || scripts/need initdb postgresql
+
+install-zookeeper: export NEED_WARNING = ZooKeeper is missing. Install it with `brew install zookeeper`, or install Java \
+  and add bin/ of the binary release from https://zookeeper.apache.org to PATH
+install-zookeeper:
+	@command -v zkServer >/dev/null || command -v zkServer.sh >/dev/null || \
+	  scripts/need java default-jre-headless /usr/share/java/zookeeper.jar zookeeper
+
+POSTGRES_FOLDERS := /usr/lib/postgresql/* /usr/pgsql-* /opt/homebrew/opt/postgresql@* /usr/local/opt/postgresql@*
+install-postgres: export NEED_WARNING = PostgreSQL is missing. Install it with `brew install postgresql`, or from \
+  https://www.postgresql.org/download/
+install-postgres:
+	@[ -n '$(wildcard $(POSTGRES_FOLDERS:%=%/bin/initdb))' ] || scripts/need initdb postgresql
+
+install-mysql: export NEED_WARNING = MySQL or MariaDB is missing. Install one with `brew install mariadb`, or from \
+  https://mariadb.org/download/
+install-mysql:
 	@scripts/mysql
-	@ls /usr/lib/*/faketime/libfaketime.so.1 >/dev/null 2>&1 || scripts/need - libfaketime
+
+install-faketime: export NEED_WARNING = libfaketime is missing. Only the clock jumps of `locklab partition` need it, \
+  on Linux. Install the package libfaketime
+install-faketime:
+	@[ -n '$(wildcard /usr/lib*/faketime/libfaketime.so.1 /usr/lib/*/faketime/libfaketime.so.1)' ] || \
+	  scripts/need faketime libfaketime
 
 # Also rebuilds the binary of `make run`, which lacks the clients of etcd and ZooKeeper.
 install-servers: install-backends
@@ -34,6 +55,9 @@ install-kubernetes:
 
 # Tools that run docker-compose.yml.
 install-compose: install-backends
+	@scripts/need redis-server redis-server
+	@scripts/need /usr/share/java/zookeeper.jar zookeeper
+	@scripts/need busybox busybox
 	@scripts/need dockerd docker.io
 	@scripts/need docker-compose docker-compose
 	@scripts/conda-forge .venv/bin/docker-compose docker-compose https://docs.docker.com/compose/install/
@@ -46,6 +70,8 @@ install-compose: install-backends
 
 # Nothing of conda-forge: `make test` runs on a plain Debian.
 install-test: install-backends install-browser
+	@scripts/need redis-server redis-server
+	@scripts/need /usr/share/java/zookeeper.jar zookeeper
 	@scripts/need etcdctl etcd-client
 	@scripts/need javac default-jdk-headless
 	@scripts/need /usr/share/java/curator-recipes.jar libcurator-recipes-java
@@ -136,4 +162,5 @@ install-bench: install-build
 	@scripts/need curl curl
 
 .PHONY: install-run install-build install-backends install-servers install-browser install-kubernetes \
-  install-compose install-test install-test-all install-current install-check install-examples install-bench
+  install-compose install-test install-test-all install-current install-check install-examples install-bench \
+  $(BACKENDS:%=install-%) install-faketime

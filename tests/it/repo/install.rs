@@ -111,3 +111,45 @@ fn the_etcd_client_builds_without_protoc() {
     assert!(protoc.current_dir(sources).status().unwrap().success(), "see .cargo/protoc");
     assert!(text(&fs::read(descriptors).unwrap()).contains("LeaseGrantRequest"));
 }
+
+/// Runs `make` with these stand-ins in `PATH`, and without `apt-get` or Debian's folders.
+fn make_without_apt(target: &str, programs: &str) -> Output {
+    let folder = tempfile::tempdir().unwrap();
+    let script = format!(
+        r#"cp -R Makefile scripts "$0" && cd "$0" && mkdir bin
+        sed -i 's|/usr/|/nowhere/|g' Makefile scripts/install.mk
+        for it in dirname expr getconf make sh tr; do ln -s "$(command -v $it)" bin; done
+        for it in cargo cc touch {programs}; do ln -s /bin/true bin/$it; done
+        PATH=$PWD/bin exec make {target}"#
+    );
+    let mut shell = binary::command_of("sh", &["-ec", &script]);
+    shell.arg(folder.path()).current_dir(root()).env_remove("MAKEFLAGS").output().unwrap()
+}
+
+#[test]
+fn without_apt_a_missing_backend_is_a_warning_that_says_how_to_install_it() {
+    let all = ["etcd", "zookeeper", "postgresql", "mariadb"];
+    for (embed, installed, missing) in [
+        ("all", "faketime", &all[..]),
+        ("redlock,postgres", "", &["postgresql"]),
+        ("sentinel", "", &[]),
+        ("all", "etcd zkServer initdb mysqld faketime", &[]),
+    ] {
+        let programs = format!("valkey-server {installed}");
+        let output = make_without_apt(&format!("run EMBED={embed}"), &programs);
+        assert!(output.status.success(), "{output:?}");
+        let errors = text(&output.stderr);
+        let warnings = Vec::from_iter(errors.lines().filter(|line| line.starts_with("Warning: ")));
+        assert_eq!(warnings.len(), missing.len(), "{embed}: {errors}");
+        for (warning, formula) in warnings.iter().zip(missing) {
+            assert!(warning.contains(&format!("`brew install {formula}`")), "{warning}");
+        }
+    }
+}
+
+#[test]
+fn without_apt_a_missing_redis_is_an_error() {
+    let output = make_without_apt("run EMBED=all", "");
+    assert!(!output.status.success(), "{output:?}");
+    assert!(text(&output.stderr).contains("redis-server is missing"), "{output:?}");
+}
