@@ -9,6 +9,10 @@
 FROM rust:1.95-bookworm AS build
 WORKDIR /src
 COPY . .
+# Git for Windows checks out symbolic links as text files.
+RUN ln -sfn ../../LICENSE crates/locks/LICENSE \
+    && ln -sfn ../../docs crates/server/docs \
+    && ln -sfn ../../load-tests/README.md crates/server/load-tests.md
 
 # Shown by locklab_build_info. Declared here, so that another revision repeats no step above.
 ARG LOCKLAB_REVISION=unknown

@@ -1,4 +1,5 @@
-//! The image is built from the current sources, whatever its build cache holds.
+//! The image is built from the current sources, whatever its build cache holds, and whichever
+//! system checked them out.
 
 use std::{
     fs::{self, File},
@@ -6,7 +7,10 @@ use std::{
     time::UNIX_EPOCH,
 };
 
-use crate::support::repository::read;
+use crate::support::{
+    binary::command_of,
+    repository::{read, root},
+};
 
 /// Cargo reuses an artifact that is newer than its inputs, and a checkout can be older than the
 /// cache.
@@ -27,4 +31,29 @@ fn every_build_input_is_touched() {
     for path in &inputs {
         assert_ne!(fs::metadata(path).unwrap().modified().unwrap(), UNIX_EPOCH, "{path:?}");
     }
+}
+
+/// Git for Windows checks out a symbolic link as a text file.
+#[test]
+fn every_symbolic_link_is_restored() {
+    let mut find = Command::new("find");
+    find.args(["crates", "src", "-type", "l", "-printf", r"ln -sfn %l %p\n"]).current_dir(root());
+    let commands = String::from_utf8(find.output().unwrap().stdout).unwrap();
+    let dockerfile = read("Dockerfile");
+    for command in commands.lines() {
+        assert!(dockerfile.contains(command), "the Dockerfile lacks `{command}`");
+    }
+    assert_eq!(commands.lines().count(), dockerfile.matches("ln -sfn").count());
+}
+
+/// Git for Windows converts line endings, and the build starts `.cargo/protoc`.
+#[test]
+fn scripts_keep_their_line_endings_on_windows() {
+    let checkout = tempfile::tempdir().unwrap();
+    fs::write(checkout.path().join(".gitattributes"), read(".gitattributes")).unwrap();
+    fs::write(checkout.path().join("script"), "#!/bin/sh\n").unwrap();
+    let script = "git init -q; git add .; rm script; git -c core.autocrlf=true checkout -q script";
+    let mut shell = command_of("sh", &["-ec", script]);
+    assert!(shell.current_dir(&checkout).status().unwrap().success());
+    assert_eq!(fs::read_to_string(checkout.path().join("script")).unwrap(), "#!/bin/sh\n");
 }
