@@ -8,12 +8,12 @@
 #
 #   docker compose run --rm k6 run oversell-test.js     runs a load test: see load-tests/README.md
 #
-# The profile selects the backends. `.env` sets the default, and an exported variable overrides it:
+# The profile selects the backends. `.env` sets the default. Export another, so that `run` and `down` also use it:
 #
-#   COMPOSE_PROFILES=all        Redis, five Redlock nodes, etcd, ZooKeeper, PostgreSQL, MySQL
-#   COMPOSE_PROFILES=minimal    one Redis
-#   COMPOSE_PROFILES=failover   a Redis with two replicas and three Sentinels
-#   COMPOSE_PROFILES=cluster    a Redis Cluster: three primaries with one replica each
+#   export COMPOSE_PROFILES=all        Redis, five Redlock nodes, etcd, ZooKeeper, PostgreSQL, MySQL
+#   export COMPOSE_PROFILES=minimal    one Redis
+#   export COMPOSE_PROFILES=failover   a Redis with two replicas and three Sentinels
+#   export COMPOSE_PROFILES=cluster    a Redis Cluster: three primaries with one replica each
 #
 # Redlock nodes grant no locks in their first 10 s. The comment on the ports of `app` shows how to start
 # several instances, and prometheus.yml how to scrape them all.
@@ -38,6 +38,12 @@ x-reader: &reader
   <<: *hardened
   user: "0:0"
   cap_add: [DAC_OVERRIDE]
+
+# Docker passes the proxy of its client's configuration to every container. etcd, Grafana and k6 would use it
+# to reach the other services.
+x-no-proxy: &no-proxy
+  NO_PROXY: app,prometheus,etcd-1,etcd-2,etcd-3,host.docker.internal,${NO_PROXY:-}
+  no_proxy: app,prometheus,etcd-1,etcd-2,etcd-3,host.docker.internal,${no_proxy:-}
 
 x-app: &app
   <<: *hardened
@@ -111,9 +117,13 @@ x-redis: &redis
     interval: 2s
     timeout: 2s
     retries: 5
-  # The image declares a volume at /data. A tmpfs keeps each `up` from leaving an anonymous volume behind.
+  # Replicas and Sentinels write here. Podman cannot give a tmpfs an owner, and runc before 1.1.8 gives it the
+  # mode of the image's directory, so only /tmp is writable everywhere.
+  working_dir: /tmp
   tmpfs:
-    - /data:uid=999,gid=1000,mode=0700,size=16m
+    - /tmp:mode=1777,size=16m
+    # The image declares a volume here. A tmpfs keeps each `up` from leaving an anonymous volume behind.
+    - /data:size=1m
   # maxmemory covers only the data, not buffers and fragmentation.
   mem_limit: 384m
 
@@ -135,13 +145,13 @@ x-sentinel: &sentinel
   entrypoint: [sh, -euc]
   command:
     - |
-      cat >/data/sentinel.conf <<end
-      dir /data
+      cat >/tmp/sentinel.conf <<end
+      dir /tmp
       sentinel monitor locklab 198.18.71.11 6379 2
       sentinel down-after-milliseconds locklab 2000
       sentinel failover-timeout locklab 10000
       end
-      exec redis-server /data/sentinel.conf --sentinel --protected-mode no
+      exec redis-server /tmp/sentinel.conf --sentinel --protected-mode no
   depends_on:
     redis-1:
       condition: service_healthy
@@ -184,6 +194,7 @@ x-member: &member
   profiles: [all]
   image: quay.io/coreos/etcd:v3.6.16
   environment: &member-environment
+    <<: *no-proxy
     ETCD_DATA_DIR: /data/etcd
     # Every purchase leaves two obsolete revisions.
     ETCD_AUTO_COMPACTION_MODE: periodic
@@ -457,7 +468,7 @@ services:
       # Since PostgreSQL 18, this holds one directory per major version.
       - postgres-18-data:/var/lib/postgresql
     tmpfs:
-      - /var/run/postgresql:uid=70,gid=70,mode=0775,size=1m
+      - /var/run/postgresql:mode=1777,size=1m
       - /tmp:mode=1777,size=64m
     mem_limit: 512m
 
@@ -491,7 +502,7 @@ services:
     volumes:
       - mysql-data:/var/lib/mysql
     tmpfs:
-      - /var/run/mysqld:uid=999,gid=999,mode=0755,size=1m
+      - /var/run/mysqld:mode=1777,size=1m
       - /tmp:mode=1777,size=64m
     mem_limit: 768m
 
@@ -510,8 +521,9 @@ services:
     # For scraping a Locklab on the host. Only Docker Desktop defines this name by default.
     extra_hosts: ["host.docker.internal:host-gateway"]
     healthcheck:
-      # 127.0.0.1, because localhost may resolve to ::1, where nothing listens.
-      test: [CMD, wget, -q, -O, /dev/null, "http://127.0.0.1:9090/-/ready"]
+      # 127.0.0.1, because localhost may resolve to ::1, where nothing listens. BusyBox's wget ignores no_proxy,
+      # so -Y turns its proxy off.
+      test: [CMD, wget, -Y, "off", -q, -O, /dev/null, "http://127.0.0.1:9090/-/ready"]
       interval: 5s
       timeout: 3s
       retries: 6
@@ -528,6 +540,7 @@ services:
     <<: *reader
     image: grafana/grafana:13.2.7
     environment:
+      <<: *no-proxy
       # Anonymous read-only access, with login disabled, so there is no password to guess.
       GF_AUTH_ANONYMOUS_ENABLED: "true"
       GF_AUTH_ANONYMOUS_ORG_ROLE: Viewer
@@ -549,7 +562,7 @@ services:
     depends_on:
       prometheus: *healthy
     healthcheck:
-      test: [CMD, wget, -q, -O, /dev/null, "http://127.0.0.1:3000/api/health"]
+      test: [CMD, wget, -Y, "off", -q, -O, /dev/null, "http://127.0.0.1:3000/api/health"]
       interval: 5s
       timeout: 3s
       retries: 12
@@ -577,6 +590,7 @@ services:
     working_dir: /load-tests
     command: [run, smoke-test.js]
     environment:
+      <<: *no-proxy
       BASE_URL: http://app:8080
       # The port for links in the summary. It is passed separately because it may be a range.
       LINK_PORT: ${LOCKLAB_PORT:-8080}

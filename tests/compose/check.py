@@ -2,7 +2,8 @@
 
 No image is fetched: an empty one stands in for each, and is given the programs of this machine. Their
 versions may be others, and Grafana is left out, which Debian does not have. All else is as the file says:
-users, rights, limits, files, health checks, names, ports, and who waits for whom.
+users, rights, limits, files, health checks, names, ports, and who waits for whom. The client is configured
+with a proxy that is down, so no service may use it.
 
 The daemon has namespaces and folders of its own: it takes no port of this machine, and nothing of it stays.
 `make compose-check` runs this.
@@ -23,6 +24,7 @@ import yaml
 
 from daemon import PRIVATE, PROGRAMS, SOCKET, Failed, NoDaemon, isolated, make_images, run, start, until
 from dashboards import check_dashboards
+from readme import check_readme
 
 ROOT = pathlib.Path(__file__).parents[2]
 CHECKOUT = PRIVATE / "checkout"
@@ -41,11 +43,26 @@ def ask(address, method="GET"):
 
 def copy_checkout():
     """The files that containers are given, as somebody has them who cloned under umask 077."""
-    mounts = [mount for service in SERVICES.values() for mount in service.get("volumes", [])]
+    mounts = [mount for service in COMPOSE["services"].values() for mount in service.get("volumes", [])]
     for path in {mount.split(":")[0] for mount in mounts if mount.startswith("./")}:
         (CHECKOUT / path).parent.mkdir(parents=True, exist_ok=True)
         run("cp", "--recursive", ROOT / path, CHECKOUT / path)
     run("chmod", "--recursive", "u=rwX,go=", CHECKOUT)
+
+
+def configure_proxy():
+    """Compose passes this proxy to every container. Its port is closed."""
+    proxy = "http://127.0.0.1:1"
+    (PRIVATE / "client").mkdir()
+    proxies = {"default": {"httpProxy": proxy, "httpsProxy": proxy}}
+    (PRIVATE / "client/config.json").write_text(json.dumps({"proxies": proxies}))
+    os.environ["DOCKER_CONFIG"] = str(PRIVATE / "client")
+
+
+def program_mounts(locklab):
+    """The volumes that give a container the programs of this machine."""
+    programs = [*(ROOT / "tests/compose/programs").iterdir(), pathlib.Path(locklab), pathlib.Path(shutil.which("k6"))]
+    return ["/usr:/usr:ro", *(f"{file.resolve()}:{PROGRAMS}/{file.name}:ro" for file in programs)]
 
 
 def unwell():
@@ -78,8 +95,7 @@ class Project:
             for name, service in SERVICES.items()
             if {profile, "k6"} & {*service.get("profiles", [profile])}
         }
-        programs = [*(ROOT / "tests/compose/programs").iterdir(), locklab, pathlib.Path(shutil.which("k6"))]
-        mounts = ["/usr:/usr:ro", *(f"{file.resolve()}:{PROGRAMS}/{file.name}:ro" for file in programs)]
+        mounts = program_mounts(locklab)
         for name, service in chosen.items():
             waits = service.get("depends_on", {}).items()
             waits = {other: {"condition": how["condition"]} for other, how in waits if other in chosen}
@@ -201,12 +217,14 @@ def check(cgroup, locklab):
     variables = re.findall("^ENV .*", (ROOT / "Dockerfile").read_text(), re.M)
     make_images({service["image"] for service in COMPOSE["services"].values()}, variables)
     copy_checkout()
+    configure_proxy()
     for profile, lessons in LESSONS.items():
         began = time.monotonic()
-        project = Project(profile, pathlib.Path(locklab))
+        project = Project(profile, locklab)
         shown = [lesson(project) for lesson in lessons]
         project.end()
         print(f"compose: {profile}: {', '.join(shown)}: {time.monotonic() - began:.0f} s", flush=True)
+    check_readme(ROOT, CHECKOUT, COMPOSE, program_mounts(locklab))
     check_dashboards(ROOT, CHECKOUT, COMPOSE, locklab)
     daemon.terminate()
     daemon.wait()

@@ -105,7 +105,10 @@ def stand_in():
             add(folder, tarfile.DIRTYPE, uid=owner, gid=owner)
         # Only the image of Redis has it. Other servers write there as root, but without root's rights.
         add("data", tarfile.DIRTYPE, uid=999, gid=1000, mode=0o777)
+        add("tmp", tarfile.DIRTYPE, mode=0o1777)
         add("var/run", tarfile.SYMTYPE, linkname="/run")
+        for folder in ("run/mysqld", "run/postgresql"):
+            add(folder, tarfile.DIRTYPE, mode=0o1777)
         add("etc/nsswitch.conf", text="hosts: files dns\n")
         add("etc/passwd", text="".join(f"user{it}:x:{it}:{it}::/:/bin/sh\n" for it in (70, 999)))
         # Where Debian says which Java is meant, and has its settings.

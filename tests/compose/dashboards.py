@@ -21,7 +21,7 @@ def get(address):
 
 def prepare(root, checkout, compose):
     """Copies what the target needs, and gives its containers the programs of this machine."""
-    paths = ["Makefile", ".env", "scripts", "deploy/dashboards", "grafana"]
+    paths = ["Makefile", ".env", "scripts", "deploy/dashboards"]
     run("cp", "--recursive", "--parents", *paths, checkout, cwd=root)
     compose = json.loads(json.dumps(compose))
     for name in SERVICES:
