@@ -1,6 +1,9 @@
 # A tag such as v0.2.0 publishes the image, the binaries, the wheels, the npm package and every crate, once all tests
-# have passed. PyPI and npm must trust this workflow as a publisher. npm can do so only for a package that exists, so
-# publish an earlier version, such as 0.0.1, by hand first.
+# have passed and everything is built.
+#
+# PyPI and npm must trust this workflow, with the environment `release`, as a publisher. npm can do so only for a package
+# that exists, so publish an earlier version, such as 0.0.1, by hand first. Among the publisher's allowed actions on npm,
+# select `npm publish`. After the first release, make the image public in its package settings on GitHub.
 #
 # Trusted publishing cannot create a crate. A release with a new crate needs an API token as the secret
 # CARGO_REGISTRY_TOKEN of the environment `release`. Afterwards, set up trusted publishing and delete the secret.
@@ -11,6 +14,9 @@ on:
     tags: ["v*"]
 permissions:
   contents: read
+env:
+  # In a container, Git distrusts the checkout, and the build could not read the commit.
+  LOCKLAB_REVISION: ${{ github.sha }}
 
 jobs:
   test:
@@ -29,37 +35,37 @@ jobs:
       - name: The npm package exists
         run: npm view locklab name
 
-  image:
-    needs: [test, check]
-    runs-on: ubuntu-24.04
-    timeout-minutes: 120
-    permissions:
-      contents: read
-      packages: write
+  # On native runners, because the build takes hours under emulation.
+  images:
+    needs: test
+    strategy:
+      matrix:
+        include:
+          - {machine: ubuntu-24.04, arch: amd64}
+          - {machine: ubuntu-24.04-arm, arch: arm64}
+    runs-on: ${{ matrix.machine }}
+    timeout-minutes: 90
     steps:
-      - uses: docker/setup-qemu-action@v4
       - uses: docker/setup-buildx-action@v4
-      - uses: docker/login-action@v4
-        with:
-          registry: ghcr.io
-          username: ${{ github.actor }}
-          password: ${{ github.token }}
       - id: names
         uses: docker/metadata-action@v6
-        with:
+        with: &image-names
           images: ghcr.io/${{ github.repository }}
           tags: |
             type=semver,pattern={{version}}
             type=semver,pattern={{major}}.{{minor}}
       - uses: docker/build-push-action@v7
         with:
-          platforms: linux/amd64,linux/arm64
           build-args: LOCKLAB_REVISION=${{ github.sha }}
-          tags: ${{ steps.names.outputs.tags }}
           labels: ${{ steps.names.outputs.labels }}
           provenance: mode=max
           sbom: true
-          push: true
+          outputs: type=oci,dest=${{ runner.temp }}/${{ matrix.arch }}.tar
+      - uses: actions/upload-artifact@v7
+        with:
+          name: image-${{ matrix.arch }}
+          path: ${{ runner.temp }}/${{ matrix.arch }}.tar
+          if-no-files-found: error
 
   programs:
     needs: test
@@ -110,8 +116,9 @@ jobs:
           path: target/packages
           if-no-files-found: error
 
+  # The first job that publishes. The others follow it.
   publish-packages:
-    needs: [check, wheels]
+    needs: [check, images, programs, wheels]
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     environment: release
@@ -129,8 +136,39 @@ jobs:
         with: {skip-existing: true}
       - run: '[ -n "$(npm view "locklab@${GITHUB_REF_NAME#v}" version)" ] || npm publish ./target/packages/*.tgz'
 
+  publish-image:
+    needs: publish-packages
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    permissions:
+      contents: read
+      packages: write
+    steps:
+      - uses: actions/download-artifact@v8
+        with: {pattern: image-*, merge-multiple: true}
+      - uses: docker/login-action@v4
+        with:
+          registry: ghcr.io
+          username: ${{ github.actor }}
+          password: ${{ github.token }}
+      - id: names
+        uses: docker/metadata-action@v6
+        with: *image-names
+      - name: Push each architecture, and join them under the release's tags
+        env:
+          TAGS: ${{ steps.names.outputs.tags }}
+        shell: bash
+        run: |
+          mapfile -t tags <<<"$TAGS"
+          images=()
+          for archive in *.tar; do
+            images+=("${tags[0]}-${archive%.tar}")
+            skopeo copy --all --preserve-digests "oci-archive:$archive" "docker://${images[-1]}"
+          done
+          docker buildx imagetools create "${tags[@]/#/--tag=}" "${images[@]}"
+
   publish:
-    needs: [check, image, programs, publish-packages]
+    needs: publish-image
     runs-on: ubuntu-24.04
     # New crates are rate-limited.
     timeout-minutes: 90

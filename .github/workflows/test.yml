@@ -27,17 +27,25 @@ jobs:
     timeout-minutes: 45
     container: &debian
       image: rust:1.95-bookworm
-      # Tests make networks and file systems of their own.
-      options: --privileged
+      # --privileged: tests make networks and file systems of their own.
+      # --init: the runner's first process reaps no orphans, so killed servers would never disappear.
+      # --cgroupns: under cgroup v2, a nested Docker cannot set limits below a group that has processes.
+      options: &options --privileged --init --cgroupns=host
     steps:
       - &checkout
         uses: actions/checkout@v7
+      - &prepare
+        name: Trust the checkout, and allow user namespaces
+        # The checkout belongs to the runner's user. `check-app` isolates an application in a user namespace.
+        run: |
+          git config --system --add safe.directory "$GITHUB_WORKSPACE"
+          sysctl --ignore kernel.apparmor_restrict_unprivileged_userns=0
       # The image has the compiler alone.
       - &components
         run: rustup component add clippy rustfmt
       # For the programs that Debian lacks.
       - &micromamba
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@v3
         with: {init-shell: none}
       - uses: Swatinem/rust-cache@v2
         with: {shared-key: test}
@@ -57,6 +65,7 @@ jobs:
     container: *debian
     steps: &stage
       - *checkout
+      - *prepare
       - *components
       - *micromamba
       - uses: Swatinem/rust-cache@v2
@@ -83,9 +92,10 @@ jobs:
     timeout-minutes: 45
     container:
       image: rust:1.94-bookworm
-      options: --privileged
+      options: *options
     steps:
       - *checkout
+      - *prepare
       - uses: Swatinem/rust-cache@v2
       - run: make test
 

@@ -1,8 +1,6 @@
 //! Static checks of the Compose file: pinned versions, least privilege, and ports on loopback only.
 //! Compose is not run, because most test machines have no Docker.
 
-mod publishing;
-
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Map, Value};
@@ -56,6 +54,18 @@ fn every_service_is_pinned_and_hardened() {
 fn pid_limits_allow_for_many_cores() {
     for (name, service) in services() {
         assert!(service["pids_limit"].as_u64().unwrap() >= 4_096, "{name}");
+    }
+}
+
+/// Podman rejects `uid` and `gid`.
+#[test]
+fn tmpfs_options_are_portable() {
+    for (name, service) in services() {
+        for mount in service.get("tmpfs").and_then(Value::as_array).into_iter().flatten() {
+            let (_, options) = mount.as_str().unwrap().split_once(':').unwrap();
+            let is_portable = |it: &str| it.starts_with("mode=") || it.starts_with("size=");
+            assert!(options.split(',').all(is_portable), "{name}: {mount}");
+        }
     }
 }
 

@@ -9,3 +9,4 @@ mod install;
 mod metrics_document;
 mod stages;
 mod tidy;
+mod workflows;

@@ -1,8 +1,8 @@
-//! The release workflow, and `scripts/publish-crates` against a fake `cargo`.
+//! The GitHub workflows, and `scripts/publish-crates` against a fake `cargo`.
 
-use std::{env, fs, os::unix::fs::PermissionsExt, process::Command};
+use std::{collections::BTreeSet, env, fs, os::unix::fs::PermissionsExt, process::Command};
 
-use serde_json::{Value, json};
+use serde_json::Value;
 use tempfile::TempDir;
 
 use crate::support::repository::{read, yaml};
@@ -86,12 +86,22 @@ fn steps(job: &Value) -> &[Value] {
     job["steps"].as_array().unwrap()
 }
 
+/// The jobs that must succeed before this one starts.
+fn predecessors<'a>(jobs: &'a Value, job: &str) -> BTreeSet<&'a str> {
+    let needs = &jobs[job]["needs"];
+    let needs = needs.as_array().into_iter().flatten().chain([needs]).filter_map(Value::as_str);
+    needs.flat_map(|it| predecessors(jobs, it).into_iter().chain([it])).collect()
+}
+
 #[test]
-fn nothing_is_published_before_the_crates_are_checked() {
+fn nothing_is_published_before_everything_is_built_and_checked() {
     let jobs = &yaml(".github/workflows/release.yml")["jobs"];
-    for job in ["image", "publish"] {
-        let needs = jobs[job]["needs"].as_array();
-        assert!(needs.is_some_and(|needs| needs.contains(&json!("check"))), "{job}");
+    let names = jobs.as_object().unwrap().keys().map(String::as_str);
+    let (publishing, others): (BTreeSet<&str>, BTreeSet<&str>) =
+        names.partition(|&job| jobs[job]["permissions"].to_string().contains("write"));
+    assert!(!publishing.is_empty() && others.contains("check"), "{others:?}");
+    for job in publishing {
+        assert!(predecessors(jobs, job).is_superset(&others), "{job}");
     }
     let mut commands = steps(&jobs["check"]).iter().filter_map(|step| step["run"].as_str());
     assert!(commands.any(|run| run.starts_with("scripts/publish-crates --check")));
@@ -104,4 +114,17 @@ fn artifacts_are_downloaded_outside_the_checkout() {
     let is_download = |step: &&Value| step["uses"].to_string().contains("download-artifact");
     let download = steps(&jobs["publish"]).iter().find(is_download).unwrap();
     assert!(download["with"]["path"].as_str().unwrap().starts_with("${{ runner.temp }}/"));
+}
+
+/// The comments in `test.yml` say what fails without each setting.
+#[test]
+fn every_test_container_is_prepared() {
+    let workflow = yaml(".github/workflows/test.yml");
+    let jobs = workflow["jobs"].as_object().unwrap();
+    for (name, job) in jobs.iter().filter(|(name, _)| *name != "compose") {
+        let text = job.to_string();
+        for setting in ["--init", "--cgroupns=host", "safe.directory", "unprivileged_userns=0"] {
+            assert!(text.contains(setting), "{name} lacks {setting}");
+        }
+    }
 }
