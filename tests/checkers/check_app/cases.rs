@@ -22,7 +22,7 @@ const CLIENT_FAMILIES: [&str; 6] = ["ar", "dj", "eloquent", "hard", "node", "osc
 struct Case {
     name: String,
     verdict: String,
-    /// How often it runs at least: `ci`, `daily` or `weekly`.
+    /// How often it runs at least: `daily` or `weekly`.
     when: String,
     folder: String,
     command: String,
@@ -45,7 +45,7 @@ fn cases(is_selected: fn(&Case) -> bool) -> Vec<Case> {
         else {
             panic!("expected seven columns: {line}")
         };
-        assert!(["ci", "daily", "weekly"].contains(&when), "unknown `when`: {line}");
+        assert!(["daily", "weekly"].contains(&when), "unknown `when`: {line}");
         let command = format!("cd {folder} && exec locklab check-app --json {arguments}");
         Case {
             name: name.to_owned(),
@@ -105,18 +105,11 @@ async fn assert_cases(is_selected: fn(&Case) -> bool) {
 }
 
 #[test]
-fn the_required_cases_have_every_verdict() {
+fn the_daily_cases_have_every_verdict() {
     let verdicts = |cases: Vec<Case>| -> BTreeSet<String> {
         cases.iter().filter_map(|case| case.verdict.rsplit(' ').next().map(str::to_owned)).collect()
     };
-    assert_eq!(verdicts(cases(|case| case.when == "ci")), verdicts(cases(|_| true)));
-}
-
-#[tokio::test]
-#[ignore = "slow"]
-#[cfg(feature = "slow-tests")]
-async fn required() {
-    assert_cases(|case| case.when == "ci").await;
+    assert_eq!(verdicts(cases(|case| case.when == "daily")), verdicts(cases(|_| true)));
 }
 
 #[tokio::test]
