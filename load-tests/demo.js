@@ -10,6 +10,8 @@ import http from 'k6/http';
 
 const BASE_URL = (__ENV.BASE_URL || 'http://127.0.0.1:8080').replace(/\/+$/, '');
 const SHOWN_URL = BASE_URL.replace(/[^/]*@/, ''); // without a password
+// In Compose, a browser reaches the server through the published port.
+const LINK_URL = __ENV.LINK_PORT ? `http://127.0.0.1:${parseInt(__ENV.LINK_PORT, 10)}` : SHOWN_URL;
 const HEADERS = __ENV.ADMIN_TOKEN ? { Authorization: `Bearer ${__ENV.ADMIN_TOKEN}` } : {};
 
 // Each phase sells a product of its own. `delay` is the work between reading and writing the stock.
@@ -99,7 +101,7 @@ export function setup() {
   for (const name of NAMES) {
     request('POST', `/reset?product=${run}-${name}&stock=${PHASES[name].stock}&lock=safe&keep=1d`);
   }
-  console.log(`Open ${SHOWN_URL}/live, or the overview in Grafana.`);
+  console.log(`Open ${LINK_URL}/live, or the overview in Grafana.`);
   return { run, before: readCounters() };
 }
 
