@@ -32,6 +32,13 @@ impl Name {
         Self(format!("buyer@{number}").into())
     }
 
+    /// This buyer's name in one process.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn in_process(&self, process: u32) -> Self {
+        Self(format!("{self}.{process:08x}").into())
+    }
+
     /// This name with a prefix. The result may exceed the length limit.
     pub(crate) fn after(&self, prefix: &Self) -> Self {
         Self(format!("{prefix}{self}").into())

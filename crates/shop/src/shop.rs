@@ -5,6 +5,7 @@
 
 mod acquire;
 mod attempt_limit;
+mod buyer_locks;
 pub mod contention;
 mod critical_section;
 pub mod factory;
@@ -33,8 +34,8 @@ use tokio::{
 };
 
 use self::{
-    attempt_limit::AttemptLimit, fifo::LockQueues, locked_purchase::LockedPurchase, reset::Resets,
-    stuck_locks::StuckLocks,
+    attempt_limit::AttemptLimit, buyer_locks::BuyerLocks, fifo::LockQueues,
+    locked_purchase::LockedPurchase, reset::Resets, stuck_locks::StuckLocks,
 };
 use crate::{
     history::{EventKind, recorder::Recorder},
@@ -88,6 +89,7 @@ pub struct Shop {
     latest: RecentProducts,
     last_snapshot: SnapshotCache,
     stuck_locks: StuckLocks,
+    buyer_locks: BuyerLocks,
     claims: Claims,
     /// How long a store keeps an idle product.
     keep: Duration,
@@ -115,6 +117,7 @@ impl Shop {
             latest: RecentProducts::default(),
             last_snapshot: SnapshotCache::default(),
             stuck_locks: StuckLocks::new(dependencies),
+            buyer_locks: BuyerLocks::default(),
             claims: dependencies.releases.claims().clone(),
             keep: dependencies.keep,
             default_missing: Notify::new(),

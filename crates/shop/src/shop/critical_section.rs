@@ -172,7 +172,13 @@ impl<'a> LockedPurchase<'a> {
         faults.inject(Step::LockRow).await.map_err(failed_at(Step::LockRow))?;
         let is_locked = !faults.skip(Step::LockRow);
         let read_mode = if is_locked { ReadMode::ForUpdate } else { ReadMode::Plain };
-        StockAccess::begin_transaction(rows, Instant::now() + self.remaining_wait(), read_mode)
+        // Without a working lock, all purchases of a product could wait for its row, each on a
+        // connection.
+        let is_unserialized =
+            faults.mistake().is_some() || (is_locked && self.receipt.degraded.is_some());
+        let unserialized = is_unserialized.then_some(self.order);
+        let deadline = Instant::now() + self.remaining_wait();
+        StockAccess::begin_transaction(rows, deadline, read_mode, unserialized)
             .await
             .map_err(failed_at(Step::LockRow))
     }

@@ -26,7 +26,7 @@ const QUERY_TIMEOUT: Duration = Duration::from_secs(1);
 /// A lock that is currently held.
 #[derive(Debug, Clone)]
 pub struct HeldLock {
-    /// The product that is locked.
+    /// The product that is locked. For a buyer's lock, the product that is being bought.
     pub product: Product,
     /// The strategies that use this lock.
     pub strategies: Vec<StrategyId>,
@@ -114,7 +114,8 @@ impl Shop {
             }
             // Products with a request in flight come first: `latest` lists one only after its
             // request ends.
-            let now = self.metrics.presence.products();
+            let mut now = self.metrics.presence.products();
+            now.extend(self.buyer_locks.all().into_iter().flat_map(|buyer| buyer.products));
             let recent = self.latest.all().into_iter().map(|it| it.product);
             let recent = recent.filter(|product| !now.contains(product));
             let snapshot =
@@ -160,7 +161,15 @@ impl Shop {
             return locks;
         }
         let groups = self.groups();
-        let snapshots = join_all(groups.iter().map(|group| group.snapshot(self, &products))).await;
+        let snapshots = groups.iter().map(|group| async {
+            let (mut held, unseen) = group.snapshot(self, &products).await;
+            // A lock service that has just failed is not asked again.
+            if unseen.is_empty() {
+                held.extend(group.buyer_locks(self, &products).await);
+            }
+            (held, unseen)
+        });
+        let snapshots = join_all(snapshots).await;
         for (held, unseen) in snapshots {
             locks.held.extend(held);
             locks.unseen.extend(unseen);
@@ -217,6 +226,29 @@ impl LockGroup<'_> {
             Unseen { strategies: self.strategies.clone(), reason }
         });
         (held, unseen.collect())
+    }
+
+    /// The buyers' locks that this server's purchases of these products took with `wrong-key`.
+    async fn buyer_locks(&self, shop: &Shop, products: &[Product]) -> Vec<HeldLock> {
+        let mut buyers = shop.buyer_locks.all();
+        buyers.retain(|buyer| {
+            self.strategies.contains(&buyer.strategy)
+                && buyer.products.iter().any(|product| products.contains(product))
+        });
+        let names: Vec<_> = buyers.iter().map(|buyer| buyer.name.clone()).collect();
+        let mut held = Vec::new();
+        for names in names.chunks(NAMES_MAX) {
+            let found = self.query_holders(names, &mut QueryErrors::new()).await;
+            held.extend(found.into_iter().filter_map(|(name, holder)| {
+                let buyer = buyers.iter().find(|buyer| buyer.name == *name)?;
+                Some(HeldLock {
+                    product: buyer.products.iter().find(|it| products.contains(it))?.clone(),
+                    kind: if buyer.is_left { HolderKind::LeftBehind } else { HolderKind::Order },
+                    ..self.held(shop, name, holder, &[])
+                })
+            }));
+        }
+        held
     }
 
     /// Asks the lock service who holds the locks of these products. Returns those that are held,

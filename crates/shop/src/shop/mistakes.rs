@@ -5,12 +5,9 @@
 
 mod get_then_set;
 
-use std::sync::{
-    Arc, LazyLock,
-    atomic::{AtomicU8, Ordering},
-};
+use std::sync::Arc;
 
-use tokio::time::Instant;
+use tokio::time::{Duration, Instant};
 use tracing::Instrument;
 
 use self::get_then_set::GetThenSet;
@@ -21,6 +18,7 @@ use super::{
 };
 use crate::{
     order::{
+        Order,
         receipt::{Failure, failed_at},
         span,
     },
@@ -29,15 +27,16 @@ use crate::{
 };
 use locklab_locks::{
     lease::{Acquired, manager::LeaseOptions},
-    lock::none::NoLock,
+    lock::{Group, none::NoLock},
     mistake::Mistake,
     name::Name,
     step::Step,
+    wait::RetryPolicy,
 };
 
-/// Buyers take turns, so that concurrent purchases have different ones. There are only 256, because
-/// `fenced` keeps a counter for every lock name. Each process starts at another buyer.
-static NEXT_BUYER: LazyLock<AtomicU8> = LazyLock::new(|| AtomicU8::new(rand::random()));
+/// The least time that a buyer's lock may wait for a connection. A purchase that polls for its lock
+/// gets one even with `wait=0`.
+const POOL_WAIT_MIN: Duration = Duration::from_secs(1);
 
 impl LockedPurchase<'_> {
     /// Like [`Self::sell`], but with a mistake.
@@ -121,7 +120,11 @@ impl LockedPurchase<'_> {
 
     /// Locks the buyer, so two buyers of one product do not exclude each other.
     async fn wrong_key(&mut self) -> Result<(), Failure> {
-        let Some(mut locks) = self.lock_buyer().await? else { return Ok(()) };
+        let generations = self.generations().await?;
+        let buyer = self.shop.buyer_locks.assign(self.order);
+        let Some(mut locks) = self.lock_buyer(&buyer.name, generations).await? else {
+            return Ok(());
+        };
         self.recorder.note_mistake(Mistake::WrongKey);
         let result = async {
             // The fencing token belongs to the buyer too, so the product never sees it.
@@ -132,6 +135,9 @@ impl LockedPurchase<'_> {
         }
         .await;
         self.finish(locks, result).await;
+        if self.receipt.outcome.is_decided() {
+            buyer.released();
+        }
         Ok(())
     }
 
@@ -165,23 +171,47 @@ impl LockedPurchase<'_> {
         true
     }
 
-    /// Acquires the lock of the next buyer, in place of those of all items.
-    async fn lock_buyer(&mut self) -> Result<Option<Locks>, Failure> {
-        let generations = self.generations().await?;
-        let buyer = Name::of_buyer(NEXT_BUYER.fetch_add(1, Ordering::Relaxed));
+    /// Acquires the lock of a buyer, in place of those of all items.
+    async fn lock_buyer(
+        &mut self,
+        buyer: &Name,
+        generations: Vec<Generation>,
+    ) -> Result<Option<Locks>, Failure> {
+        let Self { manager, shop, stock, rows, metrics, .. } = *self;
+        let (order, group) = self.buyer_request();
         let started = Instant::now();
         let acquire = async {
-            let until = started + self.order.patience.wait;
-            let acquisition = self.contend(0, &buyer, until, None).await;
+            let Self { receipt, recorder, .. } = self;
+            let order = &order;
+            let mut purchase =
+                LockedPurchase { order, manager, shop, stock, rows, metrics, receipt, recorder };
+            let until = started + order.patience.wait;
+            let acquisition = purchase.contend(0, buyer, until, group.as_ref()).await;
             let lease = self.conclude(acquisition, started)?;
             Some(vec![self.register_substitute(0, lease)])
         };
-        let acquired = acquire.instrument(span::acquire(&buyer)).await;
+        let acquired = acquire.instrument(span::acquire(buyer)).await;
         let Some(mut locks) = self.end_wait(started, acquired) else { return Ok(None) };
         for (item, generation) in generations.into_iter().enumerate().skip(1) {
             locks.held.push(self.placeholder(item, generation).await?);
         }
         Ok(Some(locks))
+    }
+
+    /// How to request a buyer's lock. A database lock keeps a connection during the work, so the
+    /// request waits for its products' share of the pool, as the waiters for their locks do.
+    fn buyer_request(&self) -> (Order, Option<Group>) {
+        let mut order = self.order.clone();
+        if !self.manager.lock().shares_sessions() {
+            return (order, None);
+        }
+        let retry_options = &mut order.patience;
+        if !matches!(retry_options.policy, RetryPolicy::Notify | RetryPolicy::Fifo) {
+            retry_options.policy = RetryPolicy::Notify;
+            retry_options.wait = retry_options.wait.max(POOL_WAIT_MIN);
+        }
+        let products = order.items.iter().map(|item| item.product.clone()).collect();
+        (order, Some(Group::new(products, None)))
     }
 
     /// Records that the purchase now runs without a lock, and returns placeholders for its steps.

@@ -20,7 +20,8 @@ use crate::{
 };
 use locklab_locks::{
     error::BackendError,
-    lock::{Lock, holders::Owner},
+    lease::manager::LockManager,
+    lock::{IsClosed, Lock, holders::Owner},
 };
 
 /// What has failed of a reset.
@@ -137,7 +138,7 @@ impl Shop {
                     let lock = manager.lock();
                     let scoped = lock_scope::scoped(manager, id, &lineage);
                     let manager = scoped.as_deref().unwrap_or(manager);
-                    let cleared = manager.evict(product, &is_closed).await;
+                    let cleared = self.evict_all(manager, id, product, &is_closed).await;
                     // Only the lock that was specified has to be free afterwards. A database may
                     // sell and yet reject locks, for example behind a connection pooler. `layered`
                     // is spared too, because it can sell without its Redis lock.
@@ -195,6 +196,24 @@ impl Shop {
             Some(error) => Err(ResetError::Lock(error)),
             None => Ok(()),
         }
+    }
+
+    /// Frees a product's lock, and the buyers' locks that its purchases took with `wrong-key`.
+    async fn evict_all<'a>(
+        &self,
+        manager: &LockManager,
+        strategy: StrategyId,
+        product: &Product,
+        is_closed: &'a IsClosed<'a>,
+    ) -> Result<(), BackendError> {
+        manager.evict(product, is_closed).await?;
+        for buyer in self.buyer_locks.all() {
+            if buyer.strategy == strategy && buyer.products.contains(product) {
+                manager.evict(&buyer.name, is_closed).await?;
+                self.buyer_locks.forget(&buyer.name);
+            }
+        }
+        Ok(())
     }
 }
 

@@ -7,6 +7,7 @@
 use tokio::time::Instant;
 
 use crate::{
+    order::Order,
     product::Product,
     stock::{
         Stock, WriteOutcome,
@@ -16,20 +17,20 @@ use crate::{
     },
     strategy::StrategyId,
 };
-use locklab_locks::{error::BackendError, token::OwnerToken};
+use locklab_locks::{error::BackendError, token::OwnerToken, wait::admission::Permit};
 
 /// Reads and writes of one order. Dropped before [`Self::write`], it leaves no change behind.
 pub enum StockAccess<'a> {
     /// Writes the stock without looking at what it is by now: only the lock keeps others out.
     Plain(&'a dyn Stock),
     /// Subtracts from the stock as it is by now, while the database keeps the row locked.
-    Rows { transaction: Box<Transaction>, read_mode: ReadMode },
+    Rows { transaction: Box<Transaction>, read_mode: ReadMode, _permit: Option<Box<Permit>> },
 }
 
 impl<'a> StockAccess<'a> {
     /// Begins a transaction, which waits for a connection and for rows until `deadline`. With
     /// [`ReadMode::ForUpdate`], it locks each row that it reads; with [`ReadMode::Plain`], it does
-    /// not.
+    /// not. An `unserialized` order first waits for its products' share of the pool.
     ///
     /// # Errors
     /// The database did not answer, or had no connection in time.
@@ -37,10 +38,15 @@ impl<'a> StockAccess<'a> {
         sql_stock: &SqlStock,
         deadline: Instant,
         read_mode: ReadMode,
+        unserialized: Option<&Order>,
     ) -> Result<Self, BackendError> {
+        let permit = match unserialized {
+            Some(order) => Some(Box::new(Box::pin(admit(sql_stock, order, deadline)).await?)),
+            None => None,
+        };
         let transaction =
             Box::pin(Transaction::deferred_until(sql_stock.client(), deadline)).await?;
-        Ok(Self::Rows { transaction: Box::new(transaction), read_mode })
+        Ok(Self::Rows { transaction: Box::new(transaction), read_mode, _permit: permit })
     }
 
     /// Whether the write depends on what was read. It does not if the row is left unlocked: then it
@@ -57,7 +63,7 @@ impl<'a> StockAccess<'a> {
     pub async fn read(&mut self, product: &Product) -> Result<Option<StockSnapshot>, BackendError> {
         match self {
             Self::Plain(stock) => stock.read(product).await,
-            Self::Rows { transaction, read_mode } => {
+            Self::Rows { transaction, read_mode, .. } => {
                 let row = Box::pin(transaction.read(product, *read_mode)).await?;
                 Ok(row.map(|row| StockSnapshot { stock: row.stock, sold: row.sold }))
             }
@@ -91,6 +97,19 @@ impl<'a> StockAccess<'a> {
             Box::pin(transaction.give_up()).await;
         }
     }
+}
+
+async fn admit(
+    sql_stock: &SqlStock,
+    order: &Order,
+    deadline: Instant,
+) -> Result<Permit, BackendError> {
+    let products = order.items.iter().map(|item| item.product.clone()).collect();
+    let permit = sql_stock.admission.admit(products, deadline, &order.patience.gone).await;
+    permit.ok_or_else(|| BackendError::Contended {
+        backend: sql_stock.client().name(),
+        cause: "earlier purchases were still waiting for the row".into(),
+    })
 }
 
 async fn decrement_stock(

@@ -25,7 +25,10 @@ use crate::{
     product::{Item, Product},
     strategy::StrategyId,
 };
-use locklab_locks::lock::holders::{Expiry, Holder, NAMES_MAX, Owner};
+use locklab_locks::{
+    lock::holders::{Expiry, Holder, NAMES_MAX, Owner},
+    mistake::Mistake,
+};
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// How long after a `busy` purchase the holder is looked up, unless a purchase gets the lock first.
@@ -133,13 +136,15 @@ impl StuckLocks {
     /// Starts to watch the products of a `busy` purchase, and stops when a purchase gets the lock.
     pub(super) fn note(&self, order: &Order, receipt: &Receipt) {
         let Some(watchlist) = &self.0[order.strategy] else { return };
+        // With a mistake, a purchase can end without the product's lock, which may still be stuck.
+        let had_lock = receipt.lock_acquired && order.faults.mistake() != Some(Mistake::WrongKey);
         let mut blocked = watchlist.blocked.lock();
         for Item { product, .. } in &order.items {
             match receipt.outcome {
                 Outcome::Busy if blocked.len() < NAMES_MAX && !blocked.contains_key(product) => {
                     blocked.insert(product.clone(), Blocked::new());
                 }
-                Outcome::Sold | Outcome::SoldOut if !blocked.is_empty() => {
+                Outcome::Sold | Outcome::SoldOut if had_lock && !blocked.is_empty() => {
                     blocked.remove(product);
                 }
                 _ => {}

@@ -35,6 +35,7 @@ use locklab_locks::{
     },
     error::BackendError,
     token::OwnerToken,
+    wait::admission::Admission,
 };
 
 /// How often a refused take looks at the row at most, to try again if that has enough units.
@@ -48,6 +49,8 @@ pub struct SqlStock {
     /// Locked while expired results are deleted.
     cleanup: Arc<Mutex<CleanupState>>,
     generations: GenerationReader,
+    /// Keeps purchases that no lock has serialized from taking the whole pool for one row.
+    pub(crate) admission: Admission,
 }
 
 impl SqlStock {
@@ -55,6 +58,7 @@ impl SqlStock {
     #[must_use]
     pub fn new(client: Arc<SqlClient>, records_max: u32) -> Self {
         Self {
+            admission: Admission::new(client.pool_size()),
             client,
             records_max,
             cleanup: Arc::default(),

@@ -42,7 +42,8 @@ pub struct LocksReply {
 /// A held lock.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct LockReply {
-    /// The product that the lock protects.
+    /// The product that the lock protects. With `mistake=wrong-key`, the lock is a buyer's, and
+    /// this is the product that is being bought.
     product_id: String,
     /// The lock's name in its backend.
     name: String,
