@@ -271,6 +271,67 @@ async fn wrong_key_locks_a_buyer_and_leaves_the_products_tokens_alone() {
     assert_sold(&server.audit("p").await, 4);
 }
 
+/// The lock that `naive` leaves behind here would never expire.
+#[tokio::test]
+async fn a_buyers_lock_is_listed_and_freed_with_its_product() {
+    let (redis, server) = Redis::with_server(&[]).await;
+    server.reset_each(&["p", "other"], 9).await;
+    let buy = "/purchase?product=p&ttl=60s&mistake=wrong-key";
+    let crash = format!("{buy}&lock=naive&fault=crash@between-setnx-and-expire");
+    server.post(&crash).await.with_status(500);
+    let held = server.hold(&format!("{buy}&lock=safe"), "work").await;
+    let listed = async |query: &str| {
+        let reply = server.get(&format!("/locks{query}")).await.json;
+        let describe = |it: &Value| format!("{} {} {}", it["product_id"], it["holder"], it["ends"]);
+        let mut locks = Vec::from_iter(reply["locks"].as_array().unwrap().iter().map(describe));
+        locks.sort();
+        locks
+    };
+    let both = [r#""p" "left_behind" "never""#, r#""p" "order" "ttl""#];
+    server.reset("other", 9).await;
+    assert_eq!(listed("").await, both);
+    assert_eq!(listed("?product=p").await, both);
+    assert!(listed("?product=other").await.is_empty());
+    server.reset("p", 9).await;
+    assert!(redis.send::<Vec<String>>(&["KEYS", "lock:*"]).await.is_empty());
+    held.resume().await.assert_outcome("conflict");
+}
+
+/// Those that have a connection keep it, and the others wait.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn mistakes_leave_connections_for_other_products() {
+    let backends = Backends::with_databases().await;
+    for (lock, mistake, holders) in [
+        ("postgres-advisory", "wrong-key", 3),
+        ("mysql-lock", "wrong-key", 3),
+        ("layered", "wrong-key", 1),
+        ("layered", "fail-open", 1),
+        ("layered", "read-before-lock", 1),
+    ] {
+        let server = backends.server(&["--postgres-pool-size", "6", "--mysql-pool-size", "6"]);
+        let [hot, other] = ["hot", "other"].map(|it| format!("{it}-{lock}-{mistake}"));
+        server.reset_for(lock, &hot, 99).await;
+        server.reset_for(lock, &other, 99).await;
+        let buy = |product| format!("/purchase?product={product}&lock={lock}&ttl=60s&wait=60s");
+        let crowd = format!("{}&mistake={mistake}&{}", buy(&hot), hold_at("work"));
+        let _crowd = Vec::from_iter((0..12).map(|_| server.begin(&crowd)));
+        server.wait_for_in_flight(12).await;
+        server.wait_for_paused(holders).await;
+        for _ in 0..3 {
+            server.post(&buy(&other)).await.assert_outcome("sold");
+        }
+        assert_eq!(server.pauses().await, f64::from(holders), "{lock}, {mistake}");
+    }
+}
+
+#[tokio::test]
+async fn a_fault_at_a_skipped_step_has_no_effect() {
+    let buy = "/purchase?lock=fenced&ttl=60s&mistake=wrong-key&fault=crash@raise-bar";
+    Server::start(&[]).post(buy).await.assert_outcome("sold");
+}
+
 /// The release of `naive` would delete the lock of the real holder.
 #[tokio::test(start_paused = true)]
 async fn a_purchase_without_the_products_lock_has_no_lease_to_revoke() {
@@ -295,4 +356,32 @@ async fn a_fenced_purchase_is_told_of_its_mistake() {
     server.post(buy).await.assert_outcome("sold");
     let reply = held.resume().await.assert_outcome("fenced");
     assert!(reply.text.contains("releases the lock before it writes"), "{}", reply.text);
+}
+
+/// The table of defences has the other order, in which `fail-open` oversells.
+#[tokio::test]
+async fn fail_open_is_the_cause_only_if_the_purchase_had_no_lock() {
+    let (redis, [first, second]) = Redis::with_two_servers().await;
+    first.reset("p", 9).await;
+    let correct = "/purchase?product=p&lock=fenced&ttl=60s";
+    let buy = format!("{correct}&mistake=fail-open");
+    let holder = first.hold(correct, "before-write").await;
+    let without_lock = second.hold(&buy, "before-write").await;
+    holder.resume().await.assert_outcome("sold");
+    let reply = without_lock.resume().await.assert_outcome("fenced");
+    assert!(reply.text.contains("continues without the lock"), "{}", reply.text);
+
+    let with_lock = first.hold(&buy, "before-write").await;
+    redis.release("p").await;
+    second.post(correct).await.assert_outcome("sold");
+    let reply = with_lock.resume().await.assert_outcome("fenced");
+    assert!(!reply.text.contains("mistake="), "{}", reply.text);
+}
+
+#[tokio::test]
+async fn a_replay_does_not_take_the_mistake_of_the_retry() {
+    let server = Server::start(&[]);
+    server.post_with_key("/purchase?lock=safe", "key").await.assert_outcome("sold");
+    let replay = server.post_with_key("/purchase?lock=safe&mistake=wrong-key", "key").await;
+    assert_eq!(replay.assert_outcome("sold").json.get("mistake"), None);
 }

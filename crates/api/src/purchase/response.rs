@@ -10,7 +10,10 @@ use crate::response::problem::{Responses, describe_responses};
 use locklab_locks::{lock::Votes, mistake::Mistake};
 use locklab_shop::{
     measure::clock::millis,
-    order::{Order, receipt::Receipt},
+    order::{
+        Order,
+        receipt::{Failure, Receipt},
+    },
     outcome::Outcome,
     stock::ledger::ItemResult,
 };
@@ -26,7 +29,8 @@ pub struct PurchaseReply {
     /// The ID of the process that served the request.
     process_id: u32,
     /// Whether the lock was acquired. It is always true for strategies that use no lock, such as
-    /// `none` and `atomic`.
+    /// `none` and `atomic`. A replay for a repeated `Idempotency-Key` does not know whether the
+    /// purchase continued without its lock: there, this is true unless the outcome is `busy`.
     lock_acquired: bool,
     /// The stock that the purchase read, or −1 if it read none. For a cart, this is −1, and `items`
     /// has the stock of each product.
@@ -42,7 +46,8 @@ pub struct PurchaseReply {
     outcome: Outcome,
     /// The name of the strategy.
     lock: &'static str,
-    /// The mistake that the request specified, if any.
+    /// The mistake that the request specified, if any. A replay for a repeated `Idempotency-Key`
+    /// omits it, because the stored result does not record it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     mistake: Option<Mistake>,
@@ -139,7 +144,7 @@ impl PurchaseReply {
             error: error(order, &receipt),
             outcome: receipt.outcome,
             lock: order.strategy.row().name,
-            mistake: order.faults.mistake(),
+            mistake: order.faults.mistake().filter(|_| !receipt.repeated),
             order_id: receipt.order_id,
             retries: receipt.retries,
             wait_ms: millis(receipt.wait),
@@ -155,16 +160,29 @@ impl PurchaseReply {
     }
 }
 
-/// Why nothing was sold. The usual texts for a stale token suspect the lock service, which works
-/// correctly under a mistake.
+/// Why nothing was sold. The usual texts for a stale write suspect the lock service, so a purchase
+/// that has made a mistake is told of that instead.
 fn error(order: &Order, receipt: &Receipt) -> Option<String> {
-    match order.faults.mistake() {
-        Some(mistake) if receipt.outcome == Outcome::Fenced => Some(format!(
-            "stale write rejected. With mistake={}, a purchase {}",
-            mistake.name(),
-            mistake.description()
-        )),
-        _ => receipt.error(),
+    let is_cause = |it: &Mistake| receipt.outcome == Outcome::Fenced && has_made(*it, receipt);
+    let Some(mistake) = order.faults.mistake().filter(is_cause) else { return receipt.error() };
+    let expiry = if receipt.violation.is_some() { ". Its lock also expired" } else { "" };
+    Some(format!(
+        "stale write rejected. With mistake={}, a purchase {}{expiry}",
+        mistake.name(),
+        mistake.description()
+    ))
+}
+
+/// Whether a purchase had made its mistake when the store rejected it.
+fn has_made(mistake: Mistake, receipt: &Receipt) -> bool {
+    match mistake {
+        _ if receipt.repeated => false,
+        Mistake::FailOpen => !receipt.lock_acquired,
+        // These affect the write, and not the token that is presented before it.
+        Mistake::EarlyRelease | Mistake::ReadBeforeLock => {
+            !matches!(receipt.failure, Some(Failure::Barred))
+        }
+        _ => true,
     }
 }
 

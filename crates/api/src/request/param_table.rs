@@ -168,7 +168,7 @@ pub static FAULT: Parameter<Fault> = Parameter::new(
     "fault",
     None,
     "A fault to inject at a step of the purchase, such as `pause:2s@before-write`. Repeat the \
-     parameter to inject several faults.",
+     parameter to inject several faults. A fault has no effect if the purchase skips its step.",
 )
 .repeatable(FAULTS_MAX);
 pub static MISTAKE: Parameter<Mistake> = Parameter::new(

@@ -38,7 +38,7 @@ pub(super) fn stale_read_cause(
     trace: &Trace<'_>,
     sale: &ConfirmedSale<'_>,
 ) -> Option<&'static str> {
-    let mistake = trace.leases().find_map(|lease| lease.mistake())?;
+    trace.leases().find_map(|lease| lease.mistake())?;
     let read_ns = sale.read?.at_ns;
     // A cart may have released leases before it read, to try again.
     let lease = trace.leases().filter(|it| it.exclusive && it.believed_until() >= read_ns).last();
@@ -48,7 +48,8 @@ pub(super) fn stale_read_cause(
         Some(lease) if lease.believed_until() < sale.at_ns => {
             Some("It released the lock before it wrote")
         }
-        Some(_) => (mistake == Mistake::GetThenSet).then_some("Its acquire was not atomic"),
+        // The lease may have expired. If `get-then-set` overwrote it, a double grant says so.
+        Some(_) => None,
     }
 }
 

@@ -130,8 +130,8 @@ impl Lesson {
             Self::Mistake => &LessonInfo {
                 title: "A correct lock, misused",
                 summary: "Pick one of five common mistakes, and see it beside the correct code.",
-                story: "No lock expires, and no server fails. The bug is in the code that uses \
-                    the lock.",
+                story: "No server fails: the bug is in the code that uses the lock. Keep the work \
+                    well below the TTL of 5 s, or the correct code can oversell too.",
                 command: &["oversell", "--expect=listed"],
                 locks: &["safe"],
                 usual: &[
