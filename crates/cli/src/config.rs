@@ -224,9 +224,9 @@ pub struct Config {
           value_parser = host)]
     pub allowed_hosts: Vec<String>,
 
-    /// Bearer token that admin requests must send. The token protects /reset, POST /locks and POST
-    /// /races. A purchase also needs the token if it has a `fault` parameter. Without an admin
-    /// token, anyone can send admin requests
+    /// Bearer token that admin requests must send. The token protects /reset, POST /locks, POST
+    /// /races and POST /live/clear. A purchase also needs the token if it has a `fault` or `mistake`
+    /// parameter. Without an admin token, anyone can send admin requests
     #[arg(long, env = "LOCKLAB_ADMIN_TOKEN", hide_env_values = true, help_heading = HTTP_SERVER_HEADING)]
     pub admin_token: Option<Secret>,
 

@@ -95,6 +95,10 @@ fn normalize(word: &str) -> String {
 
 /// Replaces clap's suggestion with that of [`suggest`], and puts it before the valid values.
 pub(super) fn add_to_error(mut error: clap::Error, command: &Command) -> clap::Error {
+    // Clap also suggests hidden flags, and puts its suggestion into the usage line.
+    if error.remove(ContextKind::SuggestedArg).is_some() {
+        error.remove(ContextKind::Usage);
+    }
     let Some(suggestion) = for_error(&error, command) else { return error };
     let mut tips = vec![StyledStr::from(format!("did you mean '{suggestion}'?"))];
     if let Some(ContextValue::Strings(values)) = error.remove(ContextKind::ValidValue) {
@@ -103,13 +107,8 @@ pub(super) fn add_to_error(mut error: clap::Error, command: &Command) -> clap::E
     if let Some(ContextValue::StyledStrs(others)) = error.remove(ContextKind::Suggested) {
         tips.extend(others);
     }
-    for kind in [
-        ContextKind::SuggestedValue,
-        ContextKind::SuggestedArg,
-        ContextKind::SuggestedSubcommand,
-        // The usage line includes the flag that clap suggested.
-        ContextKind::Usage,
-    ] {
+    for kind in [ContextKind::SuggestedValue, ContextKind::SuggestedSubcommand, ContextKind::Usage]
+    {
         error.remove(kind);
     }
     error.insert(ContextKind::Suggested, ContextValue::StyledStrs(tips));
@@ -140,8 +139,18 @@ fn for_error(error: &clap::Error, command: &Command) -> Option<String> {
                 .take_while(|word| !word.as_encoded_bytes().starts_with(given.as_bytes()))
                 .find_map(|word| command.find_subcommand(word))
                 .unwrap_or(command);
-            let flags: Vec<&str> = owner.get_arguments().filter_map(clap::Arg::get_long).collect();
             let name = given.strip_prefix("--")?;
+            let is_close =
+                |flag| strsim::jaro(&normalize(name), &normalize(flag)) > ALIAS_SIMILARITY;
+            let visible = owner.get_arguments().filter(|it| !it.is_hide_set());
+            // A flag that only `serve --help` lists is suggested for a typo, but not for a guess.
+            // Without a subcommand, the command is `serve`.
+            let is_serve = owner.get_name() == command.get_name();
+            let flags = visible.filter_map(|it| {
+                let is_listed = is_serve || !it.is_hide_long_help_set();
+                it.get_long().filter(|flag| is_listed || is_close(flag))
+            });
+            let flags: Vec<&str> = flags.collect();
             suggest(name, &flags).filter(|flag| *flag != name).map(|flag| format!("--{flag}"))
         }
         _ => None,

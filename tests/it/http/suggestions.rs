@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::support::locklab_server::Server;
+use crate::support::{binary::usage_error, locklab_server::Server};
 
 #[tokio::test]
 async fn typos_and_guesses_get_a_suggestion_before_the_list() {
@@ -74,4 +74,16 @@ async fn the_error_page_has_the_suggestion_and_the_list() {
     let parts = ["did you mean &quot;safe&quot;?", "layered"];
     let positions = parts.map(|it| page.find(it).unwrap_or_else(|| panic!("{it}: {page}")));
     assert!(positions.is_sorted(), "{page}");
+}
+
+#[test]
+fn no_tip_names_a_hidden_flag() {
+    // Each resembles a former spelling, which `--help` does not list.
+    for (flag, hidden) in [("--rate", "--target"), ("--haves", "--have"), ("--buyer", "--buyers")] {
+        let error = usage_error(&["advise", flag, "300"]).replace(&format!("'{flag}'"), "");
+        assert!(!error.contains(hidden), "{error}");
+    }
+    // These are flags of the server, which every command accepts.
+    assert!(!usage_error(&["advise", "--rate", "300"]).contains("--drain-timeout"));
+    assert!(usage_error(&["advise", "--redis-ulr", "x"]).contains("did you mean '--redis-url'"));
 }
