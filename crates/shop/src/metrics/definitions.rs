@@ -11,6 +11,14 @@ const LOCK_SECONDS: Kind = Kind::Histogram(&[
     5.0, 10.0, 12.5, 15.0, 20.0, 30.0, 45.0, 60.0, 75.0, 150.0, 300.0, 900.0,
 ]);
 
+/// [`LOCK_SECONDS`] for the lock wait and the hold time. From 50 ms to 10 s, where experiments are
+/// watched, the bounds are closer, so that an estimated quantile errs less.
+const FINE_LOCK_SECONDS: Kind = Kind::Histogram(&[
+    0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.06, 0.1, 0.15, 0.2, 0.25,
+    0.3, 0.4, 0.5, 0.75, 1.0, 1.25, 1.5, 2.0, 2.5, 3.5, 5.0, 7.5, 10.0, 12.5, 15.0, 20.0, 30.0,
+    45.0, 60.0, 75.0, 150.0, 300.0, 900.0,
+]);
+
 /// Buckets for requests, in seconds: from those that need no backend to beyond the longest
 /// purchase.
 const HTTP_SECONDS: Kind = Kind::Histogram(&[
@@ -28,7 +36,8 @@ const RETRIES: Kind = Kind::Histogram(&[
 /// Buckets for the age of a lease divided by its ttl. Above 1, the lease has expired; the bounds
 /// below warn of that. The last covers the longest purchase under a ttl of 1 ms.
 const RATIO: Kind = Kind::Histogram(&[
-    0.1, 0.25, 0.5, 0.75, 0.9, 1.0, 1.5, 2.0, 5.0, 10.0, 30.0, 100.0, 1e3, 1e4, 1e5, 1e6,
+    0.01, 0.05, 0.1, 0.25, 0.5, 0.75, 0.9, 1.0, 1.25, 1.5, 2.0, 2.5, 3.0, 3.5, 4.0, 5.0, 6.0, 7.5,
+    10.0, 30.0, 100.0, 1e3, 1e4, 1e5, 1e6,
 ]);
 
 /// Buckets for the wait at a gate, in seconds: from one round of the scheduler to the default `wait`.
@@ -57,8 +66,8 @@ definitions! {
     PURCHASES_REPEATED: "locklab_purchases_repeated_total", Kind::Counter,
         "Counts requests that repeated an Idempotency-Key and got the original response again.";
     MISTAKES: "locklab_mistakes_total", Kind::Counter,
-        "Counts purchases that were told to misuse their lock with `mistake=`. Such a purchase can \
-         oversell although the lock works correctly.";
+        "Counts purchases that were told to misuse their lock with `mistake=`. A `fail-open` \
+         purchase counts even if it acquired its lock.";
     UNITS_SOLD: "locklab_units_sold_total", Kind::Counter,
         "Counts units sold, as confirmed by the data store. If a confirmation is lost, the sale \
          appears in /audit but not in this metric.";
@@ -80,7 +89,7 @@ definitions! {
     LOCKS_STUCK: "locklab_locks_stuck", Kind::Gauge,
         "Shows how many products are blocked by a stuck lock. The lock has no TTL (`no_ttl`), or \
          one holder has kept it for over a minute (`long_hold`).";
-    LOCK_WAIT: "locklab_lock_wait_seconds", LOCK_SECONDS,
+    LOCK_WAIT: "locklab_lock_wait_seconds", FINE_LOCK_SECONDS,
         "Measures how long a request waited before it acquired the lock or gave up.";
     RETRY_POLICY_WAIT: "locklab_retry_policy_wait_seconds", LOCK_SECONDS,
         "Measures how long requests waited for a lock with each retry policy. All strategies are \
@@ -89,7 +98,7 @@ definitions! {
         "Measures the time to pass a lock to the next waiting request on this instance. Timing \
          starts when the previous holder begins its release. Nothing is recorded if no request was \
          waiting.";
-    LOCK_HOLD: "locklab_lock_hold_seconds", LOCK_SECONDS,
+    LOCK_HOLD: "locklab_lock_hold_seconds", FINE_LOCK_SECONDS,
         "Measures how long a request held a lock. This includes the time to release the lock or \
          hand it over.";
     LOCK_HOLD_TTL_RATIO: "locklab_lock_hold_ttl_ratio", RATIO,
@@ -116,7 +125,7 @@ definitions! {
         "Counts how often two purchases were in one product's critical section at once. Overlaps \
          between different instances are not counted.";
     FENCING_REJECTIONS: "locklab_fencing_rejections_total", Kind::Counter,
-        "Counts how often the data store rejected a stale fencing token.";
+        "Counts how often the data store rejected a stale write or fencing token.";
     QUEUE_WAITING: "locklab_queue_waiting", Kind::Gauge,
         "Shows how many `lock=queue` requests on this instance are waiting for a result.";
     QUEUE_LEASES: "locklab_queue_leases_total", Kind::Counter,
