@@ -15,6 +15,10 @@ type Read<T> = fn(&mut T, &Labels<'_>, f64);
 const SERVER_METRICS: &[(&Definition, Read<Scrape>)] = &[
     (&def::RESETS, |it, _, value| it.resets = value),
     (&def::LEASES_ENDED_BY_FORCE, |it, _, value| it.ended_by_force = value),
+    (&def::SCHEDULER_WAIT, |it, labels, value| it.load.scheduler_wait.read(labels, value)),
+    (&def::REQUESTS_SHED, |it, labels, value| {
+        it.load.shed.insert(labels.get("reason").to_owned(), value);
+    }),
     (&def::LOCKS_STUCK, |it, labels, _| {
         it.stuck.insert(labels.get("lock").to_owned());
     }),
@@ -141,7 +145,7 @@ pub struct Counts {
     pub oversold: f64,
     /// Units that others had sold, and that a write put back into the stock.
     pub lost_updates: f64,
-    /// Purchases that misused the lock. No count is 0.
+    /// Purchases with a `mistake` parameter. No count is 0.
     pub mistakes: BTreeMap<Mistake, f64>,
     /// How long buyers waited for the lock, in seconds.
     pub wait: Buckets,
@@ -189,9 +193,35 @@ impl Counts {
     }
 }
 
+/// The signs that Locklab itself is the bottleneck, over all strategies.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub struct Load {
+    /// How long new purchases and retries waited for their turn, in seconds.
+    pub scheduler_wait: Buckets,
+    /// Shed purchases, by reason. No count is 0.
+    pub shed: BTreeMap<String, f64>,
+}
+
+impl Load {
+    /// Adds another load this many times. -1 subtracts it.
+    pub fn add(&mut self, other: &Self, factor: f64) {
+        self.scheduler_wait.merge(&other.scheduler_wait, factor);
+        for (reason, count) in &other.shed {
+            *self.shed.entry(reason.clone()).or_default() += factor * count;
+        }
+        self.shed.retain(|_, count| *count > 0.0);
+    }
+
+    pub fn all_shed(&self) -> f64 {
+        // An empty sum of floats is -0.
+        self.shed.values().fold(0.0, |sum, count| sum + count)
+    }
+}
+
 #[derive(Debug, Clone, Default)]
 pub struct Scrape {
     pub strategies: EnumMap<StrategyId, Counts>,
+    pub load: Load,
     pub resets: f64,
     /// Leases that were revoked.
     pub ended_by_force: f64,

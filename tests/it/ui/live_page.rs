@@ -64,7 +64,7 @@ async fn charts_are_legible_on_a_phone() {
         browser.set_viewport(width, false).await;
         let scales = browser.eval(scales).await;
         let scales: Vec<f64> = serde_json::from_value(scales).unwrap();
-        assert!(scales.len() == 7 && scales.iter().all(|it| *it > 0.9), "{width} px: {scales:?}");
+        assert!(scales.len() == 8 && scales.iter().all(|it| *it > 0.9), "{width} px: {scales:?}");
     }
 }
 
@@ -208,4 +208,16 @@ async fn live_page_can_be_cleared() {
     wait_for_text(&browser, "no purchases in the last five minutes", true).await;
     let sold = "locklab_purchases_total{lock=\"atomic\",outcome=\"sold\"}";
     assert_eq!(server.metric(sold).await, 1.0);
+}
+
+#[tokio::test]
+async fn shed_purchases_are_shown() {
+    let server = Server::start(&["--max-in-flight=1"]);
+    let held = server.hold("/purchase?lock=safe&ttl=60s", "work").await;
+    server.post("/purchase?lock=atomic").await.with_status(503);
+    held.resume().await;
+    let shed = "Locklab shed 1 purchase, because too many were in flight";
+    until(shed, async || server.get("/problems").await.text.contains(shed)).await;
+    let live = server.get("/live").await.text;
+    assert!(live.contains(shed) && live.contains("<dt>Requests shed</dt><dd>1</dd>"), "{live}");
 }

@@ -25,15 +25,17 @@ use locklab_shop::{backends::Backends, strategy::table::STRATEGIES};
 const FULLNESS_THRESHOLD: f64 = 0.8;
 
 /// The alerts that this page evaluates, and their conditions.
-const CHECKS: [(&str, &str); 10] = [
+const CHECKS: [(&str, &str); 12] = [
     ("Oversold", "a supposedly safe strategy oversells"),
     ("LostUpdates", "a supposedly safe strategy overwrites a sale"),
     ("TtlViolations", "a lock expires before the work finishes"),
-    ("LockMisused", "a purchase uses its lock in the wrong way"),
+    ("LockMisused", "a purchase is told to misuse its lock"),
     ("LockStuck", "a lock that is never released blocks a product"),
     ("HoldNearTtl", "locks are held for most of their TTL"),
     ("HighContention", "the lock is nearly always held"),
     ("LockWaitHigh", "the p99 wait for a lock exceeds 1 s"),
+    ("LocklabSaturated", "Locklab has more work than CPU"),
+    ("RequestsShed", "Locklab rejects purchases to limit its load"),
     ("BackendDown", "a backend is unavailable"),
     ("BackendAlmostFull", "a backend is low on space"),
 ];
@@ -54,8 +56,8 @@ pub async fn problems(State(app): State<Arc<App>>) -> Page {
     let list = app.live.open(View::Problems, render).await;
     let main = html! {
         p.lead {
-            "This page lists the active alerts and how to fix them. The alerts cover the last \
-             five minutes."
+            "This page lists the active alerts and how to fix them. Alerts about the stock, \
+             expired locks and mistakes cover five minutes, and the others one minute."
         }
         div data-stream="/events?page=problems" { (list) }
     };

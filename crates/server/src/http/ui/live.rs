@@ -19,7 +19,7 @@ use crate::http::{
         self, Page, alerts,
         live_data::{
             View,
-            alert_rules::{Alert, Severity, firing_alerts},
+            alert_rules::{Alert, SHORT_WINDOW, Severity, firing_alerts},
             time_series::{SPAN, TimeSeriesStore},
         },
         process_table,
@@ -176,12 +176,19 @@ fn now(series_store: &TimeSeriesStore) -> Markup {
         let fires = active.iter().any(|it| it.alert == alert && it.severity != Severity::Expected);
         (name, ui::format_thousands(count), count == 0.0, count > 0.0 && !fires)
     };
+    let is_saturated = active.iter().any(|it| it.alert == "LocklabSaturated");
+    let scheduler_wait = series_store.load(SHORT_WINDOW).scheduler_wait.mean();
+    let scheduler_wait =
+        scheduler_wait.map_or_else(|| "–".to_owned(), |it| format!("{:.0} ms", it * 1e3));
+    let shed = series_store.load(SPAN).all_shed();
     let tiles = [
         fault("Units oversold", all.oversold, "Oversold"),
         fault("Lost updates", all.lost_updates, "LostUpdates"),
         fault("TTL violations", all.violations, "TtlViolations"),
         ("Throughput", format!("{rate}/s"), true, false),
         ("Retries", ui::format_thousands(all.retries), true, false),
+        ("Scheduler wait", scheduler_wait, !is_saturated, false),
+        ("Requests shed", ui::format_thousands(shed), shed == 0.0, false),
         ("Backends up", format!("{up} of {servers}"), up == servers, false),
         ("Circuit breakers", closed, open.is_empty(), false),
     ];

@@ -1,6 +1,7 @@
 //! State of the live pages: five minutes of metrics, the latest rendering of each page, and the
 //! subscriber limit.
 
+mod advice;
 pub mod alert_rules;
 pub mod scrape_schedule;
 pub mod time_series;

@@ -4,7 +4,9 @@ use maud::Markup;
 use strum::VariantArray;
 
 use super::time_axis::{Step, TimeAxis};
-use crate::http::ui::live_data::time_series::TimeSeriesStore;
+use crate::http::ui::live_data::{
+    alert_rules::SCHEDULER_WAIT_THRESHOLD, time_series::TimeSeriesStore,
+};
 use locklab_api::scrape::Counts;
 use locklab_report::{
     picture::{Curve, TimeSeries},
@@ -32,7 +34,7 @@ pub struct Chart {
 /// The lines of a chart, each with the index of its style.
 type Lines = Vec<(usize, Curve)>;
 
-const CHARTS: [Chart; 7] = [
+const CHARTS: [Chart; 8] = [
     Chart {
         id: "live-contention",
         title: "Contention",
@@ -90,6 +92,14 @@ const CHARTS: [Chart; 7] = [
         lines: |steps| by_strategy(steps, |it| 1e2 * it.age.quantile(0.99).unwrap_or(NO_DATA)),
         limit: Some(100.0),
     },
+    Chart {
+        id: "live-scheduler",
+        title: "Scheduler wait",
+        description: "Mean wait for Locklab's CPU. Above the dashed line, Locklab is saturated",
+        unit: "ms",
+        lines: scheduler_wait,
+        limit: Some(1e3 * SCHEDULER_WAIT_THRESHOLD),
+    },
 ];
 
 /// Each chart with its drawing.
@@ -115,17 +125,25 @@ fn per_second(count: f64, step: &Step) -> f64 {
 }
 
 fn by_outcome(steps: &[Step]) -> Lines {
-    let line = |outcome: &Outcome| {
-        let count = |step: &Step| {
-            step.strategies.values().flatten().map(|it| it.purchases[*outcome]).sum::<f64>()
-        };
+    let line = |style: usize, name: &str, count: &dyn Fn(&Step) -> f64| {
         let points: Vec<(f64, f64)> =
             steps.iter().map(|step| (step.at, per_second(count(step), step))).collect();
         let has_data = points.iter().any(|(_, rate)| *rate > 0.0);
-        let name = <&str>::from(*outcome).to_owned();
-        has_data.then_some((*outcome as usize, Curve { name, points }))
+        has_data.then(|| (style, Curve { name: name.to_owned(), points }))
     };
-    Outcome::VARIANTS.iter().filter_map(line).collect()
+    let outcomes = Outcome::VARIANTS.iter().filter_map(|&outcome| {
+        line(outcome as usize, outcome.into(), &|step| {
+            step.strategies.values().flatten().map(|it| it.purchases[outcome]).sum()
+        })
+    });
+    outcomes.chain(line(Outcome::VARIANTS.len(), "shed", &|step| step.load.all_shed())).collect()
+}
+
+fn scheduler_wait(steps: &[Step]) -> Lines {
+    let point = |step: &Step| (step.at, 1e3 * step.load.scheduler_wait.mean().unwrap_or(NO_DATA));
+    let points: Vec<(f64, f64)> = steps.iter().map(point).collect();
+    let has_data = points.iter().any(|(_, wait)| wait.is_finite());
+    Vec::from_iter(has_data.then(|| (0, Curve { name: "all purchases".to_owned(), points })))
 }
 
 fn by_strategy(steps: &[Step], value: fn(&Counts) -> f64) -> Lines {

@@ -9,7 +9,7 @@ use tokio::time::{Duration, Instant};
 
 use crate::http::ui::{
     format_thousands,
-    live_data::{alert_rules::misuse_note, time_series::TimeSeriesStore},
+    live_data::{alert_rules::mistake_facts, time_series::TimeSeriesStore},
 };
 use locklab_api::scrape::Counts;
 use locklab_report::html::prose;
@@ -42,8 +42,8 @@ fn runs(store: &TimeSeriesStore) -> Vec<(Instant, String)> {
     let describe = |(id, Run { ended, counts }): (StrategyId, &Run)| {
         let [sold, oversold] =
             [counts.purchases[Outcome::Sold], counts.oversold].map(format_thousands);
-        let misuse = misuse_note(counts);
-        (*ended, format!("`lock={}`: {sold} sold, {oversold} oversold{misuse}", id.row().name))
+        let mistakes: String = mistake_facts(counts).map(|it| format!("; {it}")).collect();
+        (*ended, format!("`lock={}`: {sold} sold, {oversold} oversold{mistakes}", id.row().name))
     };
     runs.filter(|(_, run)| run.counts.all() > 0.0).map(describe).collect()
 }

@@ -5,7 +5,7 @@ use enum_map::EnumMap;
 use tokio::time::Instant;
 
 use crate::http::ui::live_data::time_series::{Second, TimeSeriesStore};
-use locklab_api::scrape::Counts;
+use locklab_api::scrape::{Counts, Load};
 use locklab_shop::strategy::StrategyId;
 
 /// How many idle samples stay on each side of a period with purchases.
@@ -25,6 +25,7 @@ pub struct Step {
     /// Its duration, in seconds.
     pub took: f64,
     pub strategies: EnumMap<StrategyId, Option<Counts>>,
+    pub load: Load,
 }
 
 /// A sample, after its position on the axis.
@@ -42,7 +43,7 @@ impl<'a> TimeAxis<'a> {
         let seconds = &store.seconds;
         let is_near_purchases = |index: usize| {
             let near = index.saturating_sub(MARGIN)..seconds.len().min(index + MARGIN + 1);
-            seconds.range(near).any(|second| !second.strategies.is_empty())
+            seconds.range(near).any(Second::is_active)
         };
         let indexes: Vec<usize> = (0..seconds.len()).filter(|it| is_near_purchases(*it)).collect();
         let periods: Vec<&[usize]> = indexes.chunk_by(|one, next| one + 1 == *next).collect();
@@ -96,9 +97,11 @@ impl<'a> TimeAxis<'a> {
             labels.extend(ticks.map(|(at, second)| (*at, age(second))));
         } else {
             let distance_min = self.length() / (LABELS_MAX + 1) as f64;
-            let ends = self.periods.iter().rev().filter_map(|period| {
-                period.iter().rfind(|(_, second)| !second.strategies.is_empty())
-            });
+            let ends = self
+                .periods
+                .iter()
+                .rev()
+                .filter_map(|period| period.iter().rfind(|(_, second)| second.is_active()));
             for (at, second) in ends {
                 if labels.last().is_none_or(|(later, _)| later - at >= distance_min) {
                     labels.push((*at, age(second)));
@@ -120,10 +123,12 @@ impl<'a> TimeAxis<'a> {
             period.chunk_by(move |one, next| is_dense && number(one.1) == number(next.1))
         });
         let step = |chunk: &[Point<'_>]| {
-            let mut step = Step { at: 0.0, took: 0.0, strategies: EnumMap::default() };
+            let mut step =
+                Step { at: 0.0, took: 0.0, strategies: EnumMap::default(), load: Load::default() };
             for (at, second) in chunk {
                 step.at = *at;
                 step.took += second.took.as_secs_f64();
+                step.load.add(&second.load, 1.0);
                 for (_, id, counts) in &second.strategies {
                     step.strategies[*id].get_or_insert_default().merge(counts);
                 }

@@ -3,14 +3,14 @@
 
 use tokio::time::Duration;
 
-use super::time_series::TimeSeriesStore;
-use locklab_api::scrape::{Buckets, Counts};
-use locklab_report::counted;
-use locklab_shop::strategy::{Expected, Strategy, StrategyId};
+use super::{advice, time_series::TimeSeriesStore};
+use locklab_api::scrape::{Buckets, Counts, Load};
+use locklab_report::{counted, summary::short};
+use locklab_shop::strategy::{Expected, Strategy};
 
 /// The window for oversells, lost updates and TTL violations, and the window for all else.
 const LONG_WINDOW: Duration = Duration::from_secs(300);
-const SHORT_WINDOW: Duration = Duration::from_secs(60);
+pub const SHORT_WINDOW: Duration = Duration::from_secs(60);
 
 /// Contention is high if more than this fraction of over `ATTEMPTS_MIN` attempts found the lock
 /// held.
@@ -22,6 +22,10 @@ const WAIT_THRESHOLD: f64 = 1.0;
 const TTL_RATIO_THRESHOLD: f64 = 0.75;
 /// The minimum number of samples for a quantile.
 const SAMPLES_MIN: f64 = 10.0;
+/// Locklab is saturated if at least `TURNS_MIN` new purchases and retries waited longer than this
+/// for their turn on average, in seconds.
+pub const SCHEDULER_WAIT_THRESHOLD: f64 = 0.02;
+const TURNS_MIN: f64 = 500.0;
 
 /// An alert whose condition is met.
 #[derive(Debug, Clone, PartialEq)]
@@ -51,7 +55,7 @@ pub fn firing_alerts(series_store: &TimeSeriesStore) -> Vec<Alert> {
     let stuck = series_store.stuck();
     // A stuck lock looks like contention, but needs another fix.
     let short = traffic(SHORT_WINDOW).filter(|(id, _)| !stuck.contains(id.row().name));
-    let short = short.flat_map(|(id, counts)| latency_alerts(id, &counts));
+    let short = short.flat_map(|(id, counts)| latency_alerts(id.row(), &counts));
     let stuck_alerts = stuck.iter().map(|name| Alert {
         alert: "LockStuck",
         what: format!("A stuck lock blocks purchases with `lock={name}`"),
@@ -65,22 +69,38 @@ pub fn firing_alerts(series_store: &TimeSeriesStore) -> Vec<Alert> {
             "`lock={}` oversold {} in a race{}",
             id.row().name,
             units(&counts),
-            misuse_note(&counts)
+            coincidences(mistake_facts(&counts))
         ),
         fix: "Demo races fail on purpose, so this oversell is not a problem.",
         severity: Severity::Expected,
     });
-    long.chain(stuck_alerts).chain(short).chain(races).collect()
+    // Saturation comes before the latency alerts, because it can cause them.
+    let load = load_alerts(&series_store.load(SHORT_WINDOW));
+    load.into_iter().chain(long).chain(stuck_alerts).chain(short).chain(races).collect()
 }
 
 fn units(counts: &Counts) -> String {
     counted(counts.oversold as u64, "unit", "units")
 }
 
-/// Names the mistakes of these purchases, as a suffix. Empty if there were none.
-pub fn misuse_note(counts: &Counts) -> String {
-    let names = Vec::from_iter(counts.mistakes.keys().map(|it| format!("`mistake={}`", it.name())));
-    if names.is_empty() { String::new() } else { format!(" (misused with {})", names.join(", ")) }
+fn purchases(count: f64) -> String {
+    counted(count as u64, "purchase", "purchases")
+}
+
+fn leases(count: f64) -> String {
+    counted(count as u64, "lease", "leases")
+}
+
+/// A clause for each mistake that these purchases specified.
+pub fn mistake_facts(counts: &Counts) -> impl Iterator<Item = String> {
+    let mistakes = counts.mistakes.iter();
+    mistakes.map(|(it, count)| format!("{} ran with `mistake={}`", purchases(*count), it.name()))
+}
+
+/// Possible causes, as a suffix. Counters have no product, so they cannot tell which one it was.
+fn coincidences(facts: impl Iterator<Item = String>) -> String {
+    let facts = Vec::from_iter(facts).join(", and ");
+    if facts.is_empty() { facts } else { format!(". In the same period, {facts}") }
 }
 
 /// Finds oversells, lost updates, TTL violations and misused locks.
@@ -93,144 +113,104 @@ fn safety_alerts(strategy: &Strategy, counts: &Counts) -> Vec<Alert> {
         }
     };
     let oversold = format!("oversold {}", units(counts));
-    let misuse = misuse_note(counts);
-    // Each holder that outlasts its TTL explains one stale write. Any more damage has another cause.
-    let is_beyond_guarantee = strategy.expected == Expected::ExactWithinTtl
-        && counts.oversold.max(counts.lost_updates) <= counts.age.above(1.0);
     if strategy.is_safe_on_many() {
-        let (cause, fix, severity) = if !misuse.is_empty() {
-            let fix = "A lock protects only code that uses it correctly. For the fix, see the \
-                alert LockMisused.";
-            let has_expired = counts.age.above(1.0) > 0.0;
-            (
-                if has_expired { ", and some work outlasted the TTL" } else { "" },
-                fix,
-                Severity::Critical,
-            )
-        } else if is_beyond_guarantee {
-            let fix = "This strategy is correct only within its TTL. Use `lock=watchdog` or \
-                `lock=fenced`, or raise the TTL.";
-            (", because the work outlasted the TTL", fix, Severity::Warning)
-        } else {
-            let fix = "Stop selling. Do not reset the product, because that erases the evidence.";
-            ("", fix, Severity::Critical)
-        };
-        add("Oversold", counts.oversold, oversold + &misuse + cause, fix, severity);
+        let (cause, fix, severity) = damage_cause(strategy, counts);
+        add("Oversold", counts.oversold, oversold + &cause, fix, severity);
         let lost = format!("lost {}", counted(counts.lost_updates as u64, "update", "updates"));
-        add("LostUpdates", counts.lost_updates, lost + &misuse + cause, fix, severity);
+        add("LostUpdates", counts.lost_updates, lost + &cause, fix, severity);
     } else {
+        let finding = oversold + &coincidences(mistake_facts(counts));
         let fix = "This strategy is unsafe by design, so this does not count as a problem.";
-        add("UnsafeStrategyOversold", counts.oversold, oversold + &misuse, fix, Severity::Expected);
+        add("UnsafeStrategyOversold", counts.oversold, finding, fix, Severity::Expected);
     }
     for (mistake, &count) in &counts.mistakes {
         let finding = format!(
-            "was misused by {}. With `mistake={}`, a purchase {}",
-            counted(count as u64, "purchase", "purchases"),
+            "ran {} with `mistake={}`. Such a purchase {}",
+            purchases(count),
             mistake.name(),
             mistake.description()
         );
         add("LockMisused", count, finding, mistake.fix(), Severity::Warning);
     }
-    let leases = counted(counts.violations as u64, "lease", "leases");
-    let finding = format!("let {leases} expire before the work finished");
-    let fix = "Raise the TTL, or use a lock with renewal or fencing tokens.";
-    add("TtlViolations", counts.violations, finding, fix, Severity::Warning);
+    let finding = format!("let {} expire before the work finished", leases(counts.violations));
+    add("TtlViolations", counts.violations, finding, advice::expiry(strategy), Severity::Warning);
     alerts
 }
 
+/// What the counters tell about the cause of an oversell or a lost update: a suffix for the
+/// finding, the fix, and the severity.
+fn damage_cause(strategy: &Strategy, counts: &Counts) -> (String, &'static str, Severity) {
+    // Each holder that outlasts its TTL explains one stale write. Any more damage has another cause.
+    let is_beyond_guarantee = strategy.expected == Expected::ExactWithinTtl
+        && counts.oversold.max(counts.lost_updates) <= counts.age.above(1.0);
+    if is_beyond_guarantee && counts.mistakes.is_empty() {
+        let cause = ", because the work outlasted the TTL".to_owned();
+        return (cause, advice::expiry(strategy), Severity::Warning);
+    }
+    let expired =
+        (counts.violations > 0.0).then(|| format!("{} expired", leases(counts.violations)));
+    let facts = coincidences(expired.into_iter().chain(mistake_facts(counts)));
+    let fix = "Stop selling, and find the cause in the audit on the Products page. Do not reset \
+        the product, because that erases the evidence.";
+    (facts, fix, if is_beyond_guarantee { Severity::Warning } else { Severity::Critical })
+}
+
 /// Finds high contention, long waits and long hold times.
-fn latency_alerts(id: StrategyId, counts: &Counts) -> Vec<Alert> {
+fn latency_alerts(strategy: &Strategy, counts: &Counts) -> Vec<Alert> {
+    // The bucket of the p99, if it is above a bound. Interpolation could exceed every real sample.
     let above = |buckets: &Buckets, limit: f64| {
-        let p99 = buckets.quantile(0.99).filter(|_| buckets.count() >= SAMPLES_MIN);
-        p99.filter(|p99| *p99 > limit)
+        let p99 = buckets.bucket_of(0.99).filter(|_| buckets.count() >= SAMPLES_MIN);
+        p99.filter(|(lower, _)| *lower >= limit)
     };
     let mut alerts = Vec::new();
     let mut add = |alert, finding: String, fix| {
-        let what = format!("`lock={}` has {finding}", id.row().name);
+        let what = format!("`lock={}` has {finding}", strategy.name);
         alerts.push(Alert { alert, what, fix, severity: Severity::Warning });
     };
     let contention = counts.contended / counts.attempts;
     if counts.attempts > ATTEMPTS_MIN && contention > CONTENTION_THRESHOLD {
         let finding = format!("{:.0}% contention", contention * 100.0);
-        let advice = "Most attempts find the lock already taken. Use `retry=notify` to wait for \
-            the lock without polling. Or use `lock=atomic`, which needs no lock.";
-        add("HighContention", finding, advice);
+        add("HighContention", finding, advice::contention(strategy));
     }
-    if let Some(wait) = above(&counts.wait, WAIT_THRESHOLD) {
-        let fix = "Shorten the critical section, or reduce concurrency.";
-        add("LockWaitHigh", format!("a p99 lock wait of about {wait:.1} s"), fix);
+    if let Some((lower, upper)) = above(&counts.wait, WAIT_THRESHOLD) {
+        let finding = format!("a p99 lock wait between {lower} s and {upper} s");
+        add("LockWaitHigh", finding, "Shorten the critical section, or reduce concurrency.");
     }
-    if let Some(age) = above(&counts.age, TTL_RATIO_THRESHOLD) {
-        let finding = format!("a p99 hold time of about {:.0}% of the TTL", age * 100.0);
-        add("HoldNearTtl", finding, "Raise the TTL before locks start to expire.");
+    if let Some((lower, upper)) = above(&counts.age, TTL_RATIO_THRESHOLD) {
+        let [lower, upper] = [lower, upper].map(|ratio| 100.0 * ratio);
+        let finding = format!("a p99 hold time between {lower:.0}% and {upper:.0}% of the TTL");
+        let fix = match counts.age.above(1.0) > 0.0 {
+            true => {
+                "Leases already expire before their release. Raise the TTL, or shorten the work."
+            }
+            false => "Raise the TTL before leases start to expire.",
+        };
+        add("HoldNearTtl", finding, fix);
     }
     alerts
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// Each condition is that of the alert in Prometheus, and the documentation explains each
-    /// alert.
-    #[test]
-    fn thresholds_match_the_prometheus_rules() {
-        let rules = [
-            include_str!("../../../../../../prometheus/rules/correctness.yml"),
-            include_str!("../../../../../../prometheus/rules/locks.yml"),
-        ]
-        .concat();
-        let docs = include_str!("../../../../docs/alerts.md");
-        for (alert, condition) in [
-            ("Oversold", "locklab_units_oversold:increase5m > 0".to_owned()),
-            ("UnsafeStrategyOversold", "locklab_units_oversold:increase5m > 0".to_owned()),
-            ("LostUpdates", "locklab_lost_updates:increase5m > 0".to_owned()),
-            ("TtlViolations", "locklab_lock_ttl_violations:increase5m > 0".to_owned()),
-            ("LockMisused", "increase(locklab_mistakes_total[5m]) > 0".to_owned()),
-            ("LockStuck", "(locklab_locks_stuck) > 0".to_owned()),
-            ("HighContention", format!("ratio_rate1m > {CONTENTION_THRESHOLD}")),
-            (
-                "HighContention",
-                format!("attempts:rate1m > {}", ATTEMPTS_MIN / SHORT_WINDOW.as_secs_f64()),
-            ),
-            ("LockWaitHigh", format!("p99_rate1m > {WAIT_THRESHOLD}")),
-            ("LockWaitHigh", format!("[1m])) >= {SAMPLES_MIN}")),
-            ("HoldNearTtl", format!("p99_rate1m > {TTL_RATIO_THRESHOLD}")),
-            ("HoldNearTtl", format!("[1m])) >= {SAMPLES_MIN}")),
-        ] {
-            let (_, rule) = rules.split_once(&format!("- alert: {alert}\n")).expect(alert);
-            let rule = rule.split("annotations:").next().unwrap_or_default();
-            assert!(rule.contains(&condition), "{alert}: {condition} in {rule}");
-            assert!(docs.contains(&format!("\n### {alert}\n")), "{alert}");
-        }
-    }
-
-    #[test]
-    fn numbers_agree_with_their_nouns() {
-        let alerts_for = |number| {
-            let counts = Counts { oversold: number, violations: number, ..Counts::default() };
-            safety_alerts(StrategyId::Safe.row(), &counts)
-                .into_iter()
-                .map(|it| it.what)
-                .collect::<Vec<_>>()
-        };
-        let expected = |unit: &str, lease: &str| {
-            let expired = format!("`lock=safe` let {lease} expire before the work finished");
-            [format!("`lock=safe` oversold {unit}"), expired]
-        };
-        assert_eq!(alerts_for(1.0), expected("1 unit", "1 lease"));
-        assert_eq!(alerts_for(2.0), expected("2 units", "2 leases"));
-    }
-
-    #[test]
-    fn only_a_violated_guarantee_is_critical() {
-        let counts = Counts { oversold: 2.0, lost_updates: 1.0, ..Counts::default() };
-        let alerts_for = |id: StrategyId| {
-            let alerts = safety_alerts(id.row(), &counts).into_iter();
-            alerts.map(|alarm| (alarm.alert, alarm.severity)).collect::<Vec<_>>()
-        };
-        let broken = ["Oversold", "LostUpdates"].map(|alert| (alert, Severity::Critical));
-        assert_eq!(alerts_for(StrategyId::Safe), broken);
-        assert_eq!(alerts_for(StrategyId::None), [("UnsafeStrategyOversold", Severity::Expected)]);
-    }
+/// Finds saturation and shed purchases.
+fn load_alerts(Load { scheduler_wait, shed }: &Load) -> Vec<Alert> {
+    let wait = scheduler_wait.mean().filter(|_| scheduler_wait.count() >= TURNS_MIN);
+    let saturated = wait.filter(|wait| *wait > SCHEDULER_WAIT_THRESHOLD).map(|wait| Alert {
+        alert: "LocklabSaturated",
+        what: format!(
+            "Locklab is saturated: new purchases and retries waited {} ms on average for its CPU",
+            short(wait * 1e3)
+        ),
+        fix: "That delay is Locklab's, and not the lock's. Raise `--servers`, give Locklab more \
+            CPU, or use fewer clients.",
+        severity: Severity::Warning,
+    });
+    // A draining server rejects purchases on purpose.
+    let shed = shed.iter().filter(|(reason, _)| *reason != "draining").map(|(reason, count)| {
+        let (cause, fix) = advice::shedding(reason);
+        let what = format!("Locklab shed {}, because {cause}", purchases(*count));
+        Alert { alert: "RequestsShed", what, fix, severity: Severity::Warning }
+    });
+    saturated.into_iter().chain(shed).collect()
 }
+
+#[cfg(test)]
+mod tests;

@@ -8,7 +8,7 @@ use std::{
 
 use tokio::time::{Duration, Instant};
 
-use locklab_api::scrape::{Counts, Scrape};
+use locklab_api::scrape::{Counts, Load, Scrape};
 use locklab_shop::strategy::StrategyId;
 
 pub const SPAN: Duration = Duration::from_secs(300);
@@ -23,8 +23,29 @@ pub struct Second {
     pub took: Duration,
     /// The counts of each strategy for which anything was counted, with the number of the server.
     pub strategies: Vec<(u16, StrategyId, Counts)>,
+    /// The load of all servers together.
+    pub load: Load,
     /// The strategies that this process raced between the two readings.
     raced: Vec<StrategyId>,
+}
+
+impl Second {
+    fn idle(at: Instant, took: Duration) -> Self {
+        Self { at, took, strategies: Vec::new(), load: Load::default(), raced: Vec::new() }
+    }
+
+    /// Whether a purchase made progress or was shed.
+    pub fn is_active(&self) -> bool {
+        !self.strategies.is_empty() || !self.load.shed.is_empty()
+    }
+
+    /// Adds what a server has counted between two readings.
+    fn add(&mut self, server: u16, before: &Scrape, now: &Scrape) {
+        let counts = now.since(before).into_iter();
+        self.strategies.extend(counts.map(|(id, counts)| (server, id, counts)));
+        self.load.add(&now.load, 1.0);
+        self.load.add(&before.load, -1.0);
+    }
 }
 
 /// The number of this process. Other servers count from 1.
@@ -60,17 +81,17 @@ impl TimeSeriesStore {
     pub fn add(&mut self, at: Instant, reading: Scrape, others: BTreeMap<ProcessKey, Scrape>) {
         self.began.get_or_insert(at);
         if let Some((before_at, before)) = &self.last {
-            let elapsed = at - *before_at;
+            let mut second = Second::idle(at, at - *before_at);
             let mut happened = happened(before, &reading);
-            let mut strategies = tagged(LOCAL_SERVER, reading.since(before));
+            second.add(LOCAL_SERVER, before, &reading);
             for (other, reading) in &others {
                 let before = self.others.get(other).cloned().unwrap_or_default();
-                strategies.extend(tagged(other.0, reading.since(&before)));
+                second.add(other.0, &before, reading);
                 happened.extend(admin_events(&before, reading));
             }
             let happened = happened.into_iter();
             self.happened.extend(happened.map(|what| LiveEvent { at, what }));
-            self.seconds.push_back(Second { at, took: elapsed, strategies, raced: Vec::new() });
+            self.seconds.push_back(second);
         }
         // A server that did not answer this time has the same process next time, or starts afresh.
         let is_expired =
@@ -85,7 +106,7 @@ impl TimeSeriesStore {
     pub fn add_idle(&mut self, at: Instant) {
         let Some((before_at, _)) = &mut self.last else { return };
         let took = at - mem::replace(before_at, at);
-        self.seconds.push_back(Second { at, took, strategies: Vec::new(), raced: Vec::new() });
+        self.seconds.push_back(Second::idle(at, took));
         self.expire(at);
     }
 
@@ -132,6 +153,16 @@ impl TimeSeriesStore {
         totals.into_iter().filter_map(|(id, counts)| Some((id, counts?))).collect()
     }
 
+    /// The load of all servers, over the last `window`.
+    pub fn load(&self, window: Duration) -> Load {
+        let mut load = Load::default();
+        let Some((now, _)) = self.last else { return load };
+        for second in self.seconds.iter().filter(|second| now - second.at < window) {
+            load.add(&second.load, 1.0);
+        }
+        load
+    }
+
     /// The strategies with a stuck lock, in the latest reading of any process.
     pub fn stuck(&self) -> BTreeSet<&str> {
         let readings = self.last.iter().map(|(_, reading)| reading).chain(self.others.values());
@@ -145,10 +176,6 @@ impl TimeSeriesStore {
         all.filter(|(it, ..)| *it == server).for_each(|(.., counts)| sum.merge(counts));
         sum
     }
-}
-
-fn tagged(server: u16, counts: Vec<(StrategyId, Counts)>) -> Vec<(u16, StrategyId, Counts)> {
-    counts.into_iter().map(|(id, counts)| (server, id, counts)).collect()
 }
 
 /// The events between two readings of the metrics.

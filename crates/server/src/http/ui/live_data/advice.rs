@@ -1,0 +1,54 @@
+//! The fixes that depend on the situation. None recommends what a strategy already has.
+
+use locklab_shop::strategy::{Strategy, server::Store};
+
+/// The fix for leases that expire before the work has finished.
+pub fn expiry(strategy: &Strategy) -> &'static str {
+    let rejects_stale_writes = strategy.has_fencing_token() || strategy.locks_rows();
+    match (strategy.renews_leases, rejects_stale_writes) {
+        (false, false) => {
+            "This strategy is correct only within its TTL. Raise the TTL, or use `lock=watchdog`, \
+             which renews its lease, or `lock=fenced`, which rejects stale writes."
+        }
+        (false, true) => {
+            "The data store keeps an expired lease from overselling, but purchases may fail or \
+             wait. Raise the TTL, or shorten the work."
+        }
+        (true, false) => {
+            "The lease was not renewed in time. Raise the TTL above the longest pause, or use \
+             `lock=fenced`, which rejects stale writes."
+        }
+        (true, true) => "The lease was not renewed in time. Raise the TTL above the longest pause.",
+    }
+}
+
+/// The fix for a lock that is nearly always held. No retry policy changes that.
+pub fn contention(strategy: &Strategy) -> &'static str {
+    match strategy.store {
+        Store::Redis => {
+            "Most attempts find the lock taken. Shorten the critical section, spread the load \
+             over more products, or use `lock=atomic`, which needs no lock."
+        }
+        Store::Postgres => {
+            "Most attempts find the lock taken. Shorten the critical section, spread the load \
+             over more products, or use `lock=postgres-atomic`, which needs no separate lock."
+        }
+        Store::MySql => {
+            "Most attempts find the lock taken. Shorten the critical section, spread the load \
+             over more products, or use `lock=mysql-atomic`, which needs no separate lock."
+        }
+    }
+}
+
+/// The cause and the fix for a `reason` of `locklab_requests_shed_total`.
+pub fn shedding(reason: &str) -> (&'static str, &'static str) {
+    let in_flight = "Use fewer clients, or raise `--max-in-flight`.";
+    match reason {
+        "queue_full" => (
+            "the queue of `lock=queue` was too long",
+            "Use fewer clients, send a longer `wait`, or raise `--queue-max`.",
+        ),
+        "forsaken" => ("it was overloaded, and their clients had disconnected", in_flight),
+        _ => ("too many were in flight", in_flight),
+    }
+}

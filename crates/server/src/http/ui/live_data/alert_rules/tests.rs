@@ -1,0 +1,165 @@
+use std::collections::BTreeMap;
+
+use super::*;
+use locklab_api::scrape::Scrape;
+use locklab_locks::mistake::Mistake;
+use locklab_shop::{
+    metrics::{definitions as def, exporter::Exporter},
+    strategy::{StrategyId, table::STRATEGIES},
+};
+
+/// The histogram that these samples give with the buckets of the lock wait and the TTL ratio.
+fn histograms(samples: &[f64]) -> Counts {
+    let exporter = Exporter::default();
+    for definition in [&def::LOCK_WAIT, &def::LOCK_HOLD_TTL_RATIO] {
+        let histogram = definition.histogram(exporter.registry(), &[("lock", "safe")]);
+        samples.iter().for_each(|sample| histogram.record(*sample));
+    }
+    Scrape::of(&exporter.render_overview()).strategies[StrategyId::Safe].clone()
+}
+
+/// Each condition is that of the alert in Prometheus, and the documentation explains each
+/// alert.
+#[test]
+fn thresholds_match_the_prometheus_rules() {
+    let rules = [
+        include_str!("../../../../../../../prometheus/rules/correctness.yml"),
+        include_str!("../../../../../../../prometheus/rules/locks.yml"),
+        include_str!("../../../../../../../prometheus/rules/server.yml"),
+    ]
+    .concat();
+    let docs = include_str!("../../../../../docs/alerts.md");
+    for (alert, condition) in [
+        ("Oversold", "locklab_units_oversold:increase5m > 0".to_owned()),
+        ("UnsafeStrategyOversold", "locklab_units_oversold:increase5m > 0".to_owned()),
+        ("LostUpdates", "locklab_lost_updates:increase5m > 0".to_owned()),
+        ("TtlViolations", "locklab_lock_ttl_violations:increase5m > 0".to_owned()),
+        ("LockMisused", "increase(locklab_mistakes_total[5m]) > 0".to_owned()),
+        ("LockStuck", "(locklab_locks_stuck) > 0".to_owned()),
+        ("LocklabSaturated", format!("mean_rate1m > {SCHEDULER_WAIT_THRESHOLD}")),
+        ("LocklabSaturated", format!("increase1m >= {TURNS_MIN}")),
+        ("RequestsShed", "{reason!=\"draining\"}[1m]) > 0".to_owned()),
+        ("HighContention", format!("ratio_rate1m > {CONTENTION_THRESHOLD}")),
+        (
+            "HighContention",
+            format!("attempts:rate1m > {}", ATTEMPTS_MIN / SHORT_WINDOW.as_secs_f64()),
+        ),
+        ("LockWaitHigh", format!("p99_rate1m > {WAIT_THRESHOLD}")),
+        ("LockWaitHigh", format!("[1m])) >= {SAMPLES_MIN}")),
+        ("HoldNearTtl", format!("p99_rate1m > {TTL_RATIO_THRESHOLD}")),
+        ("HoldNearTtl", format!("[1m])) >= {SAMPLES_MIN}")),
+    ] {
+        let (_, rule) = rules.split_once(&format!("- alert: {alert}\n")).expect(alert);
+        let rule = rule.split("annotations:").next().unwrap_or_default();
+        assert!(rule.contains(&condition), "{alert}: {condition} in {rule}");
+        assert!(docs.contains(&format!("\n### {alert}\n")), "{alert}");
+    }
+}
+
+#[test]
+fn numbers_agree_with_their_nouns() {
+    let alerts_for = |number| {
+        let counts = Counts { oversold: number, violations: number, ..Counts::default() };
+        safety_alerts(StrategyId::Safe.row(), &counts)
+            .into_iter()
+            .map(|it| it.what)
+            .collect::<Vec<_>>()
+    };
+    let expected = |unit: &str, lease: &str| {
+        let expired = format!("`lock=safe` let {lease} expire before the work finished");
+        [format!("`lock=safe` oversold {unit}. In the same period, {lease} expired"), expired]
+    };
+    assert_eq!(alerts_for(1.0), expected("1 unit", "1 lease"));
+    assert_eq!(alerts_for(2.0), expected("2 units", "2 leases"));
+}
+
+#[test]
+fn only_a_violated_guarantee_is_critical() {
+    let counts = Counts { oversold: 2.0, lost_updates: 1.0, ..Counts::default() };
+    let alerts_for = |id: StrategyId| {
+        let alerts = safety_alerts(id.row(), &counts).into_iter();
+        alerts.map(|alarm| (alarm.alert, alarm.severity)).collect::<Vec<_>>()
+    };
+    let broken = ["Oversold", "LostUpdates"].map(|alert| (alert, Severity::Critical));
+    assert_eq!(alerts_for(StrategyId::Safe), broken);
+    assert_eq!(alerts_for(StrategyId::None), [("UnsafeStrategyOversold", Severity::Expected)]);
+}
+
+#[test]
+fn no_alert_recommends_what_the_strategy_already_has() {
+    let mut recommendations = 0;
+    for (strategy, oversold) in STRATEGIES.iter().flat_map(|it| [(it, 1.0), (it, 99.0)]) {
+        let mut counts = histograms(&[3.4; 20]);
+        (counts.oversold, counts.lost_updates, counts.violations) = (oversold, oversold, 20.0);
+        // Only a lock has attempts.
+        counts.attempts = if strategy.has_lock() { 100.0 } else { 0.0 };
+        counts.contended = counts.attempts;
+        for Alert { alert, fix, .. } in
+            [safety_alerts(strategy, &counts), latency_alerts(strategy, &counts)].concat()
+        {
+            let at = format!("{alert} under {}: {fix}", strategy.name);
+            // The pages do not know the retry policy.
+            assert!(!fix.contains("retry=") && !fix.contains("start to expire"), "{at}");
+            let recommends = |it: &&Strategy| fix.contains(&format!("`lock={}`", it.name));
+            for other in STRATEGIES.iter().filter(recommends) {
+                recommendations += 1;
+                assert_ne!(other.id, strategy.id, "{at}");
+                assert!(!(other.renews_leases && strategy.renews_leases), "{at}");
+                assert!(!(other.has_fencing_token() && strategy.has_fencing_token()), "{at}");
+            }
+        }
+    }
+    assert!(recommendations > STRATEGIES.len());
+}
+
+#[test]
+fn a_p99_is_given_by_its_bucket() {
+    let alerts = |sample| {
+        let alerts = latency_alerts(StrategyId::Fenced.row(), &histograms(&[sample; 20]));
+        Vec::from_iter(alerts.into_iter().map(|it| format!("{}. {}", it.what, it.fix)))
+    };
+    assert!(alerts(0.75).is_empty());
+    let near = "`lock=fenced` has a p99 hold time between 75% and 90% of the TTL. Raise the TTL \
+        before leases start to expire.";
+    assert_eq!(alerts(0.8), [near]);
+    let late = alerts(1.21);
+    assert!(late[0].contains("wait between 1 s and 1.25 s"), "{late:?}");
+    assert!(late[1].contains("between 100% and 125% of the TTL. Leases already"), "{late:?}");
+}
+
+#[test]
+fn a_mistake_beside_an_expiry_is_not_called_the_cause() {
+    let mut counts = Counts { oversold: 1.0, violations: 2.0, ..histograms(&[12.0; 2]) };
+    let oversold = |counts: &Counts| safety_alerts(StrategyId::Safe.row(), counts).remove(0);
+    assert!(oversold(&counts).what.ends_with("because the work outlasted the TTL"));
+    counts.mistakes.insert(Mistake::FailOpen, 1.0);
+    let Alert { what, severity, .. } = oversold(&counts);
+    let facts = "`lock=safe` oversold 1 unit. In the same period, 2 leases expired, and 1 purchase \
+        ran with `mistake=fail-open`";
+    assert_eq!((what.as_str(), severity), (facts, Severity::Warning));
+}
+
+#[test]
+fn saturation_needs_many_long_waits_on_all_servers_together() {
+    let alerts = |turns: usize, wait: f64| {
+        let exporter = Exporter::default();
+        for gate in ["request", "retry"] {
+            let histogram = def::SCHEDULER_WAIT.histogram(exporter.registry(), &[("gate", gate)]);
+            (0..turns).for_each(|_| histogram.record(wait));
+        }
+        let reading = Scrape::of(&exporter.render_overview());
+        let mut store = TimeSeriesStore::default();
+        let start = tokio::time::Instant::now();
+        store.add(start, Scrape::default(), BTreeMap::new());
+        let others = BTreeMap::from([((1, 10), reading.clone())]);
+        store.add(start + Duration::from_secs(1), reading.clone(), others.clone());
+        let firing = Vec::from_iter(firing_alerts(&store).into_iter().map(|it| it.what));
+        store.add(start + SHORT_WINDOW + Duration::from_secs(1), reading, others);
+        assert_eq!(firing_alerts(&store), [], "the load has ended");
+        firing
+    };
+    let saturated = "Locklab is saturated: new purchases and retries waited 30 ms on average for \
+        its CPU";
+    assert_eq!(alerts(125, 0.03), [saturated]);
+    assert!(alerts(124, 0.03).is_empty() && alerts(125, 0.019).is_empty());
+}
