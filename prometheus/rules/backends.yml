@@ -6,21 +6,32 @@ groups:
     rules:
       # Excludes operations that wait for a row or a database lock, which measure contention, not database
       # latency.
+      - record: job_backend_le:locklab_backend_request_duration_seconds_bucket:rate1m
+        expr: |
+          sum without (instance, op, outcome) (
+            rate(locklab_backend_request_duration_seconds_bucket{backend!~"(postgres|mysql).*"}[1m])
+            or
+            rate(locklab_backend_request_duration_seconds_bucket{
+              backend=~"(postgres|mysql).*", op=~"acquire|begin|commit|read|release|renew|rollback"
+            }[1m])
+          )
       - record: job_backend:locklab_backend_request_duration_seconds:p99_rate1m
+        expr: histogram_quantile(0.99, job_backend_le:locklab_backend_request_duration_seconds_bucket:rate1m) >= 0
+      # The upper bound of the p99's bucket: see locks.yml.
+      - record: job_backend:locklab_backend_request_duration_seconds:p99_bound_rate1m
         expr: |
-          histogram_quantile(
-            0.99,
-            sum without (instance, op, outcome) (
-              rate(locklab_backend_request_duration_seconds_bucket{backend!~"(postgres|mysql).*"}[1m])
-              or
-              rate(locklab_backend_request_duration_seconds_bucket{
-                backend=~"(postgres|mysql).*", op=~"acquire|begin|commit|read|release|renew|rollback"
-              }[1m])
-            )
-          ) >= 0
+          histogram_quantile(1, job_backend_le:locklab_backend_request_duration_seconds_bucket:rate1m
+            >= bool ignoring (le) group_left ()
+            0.99 * (max without (le) (job_backend_le:locklab_backend_request_duration_seconds_bucket:rate1m) > 0))
+
+      - record: job_backend_le:locklab_pool_wait_seconds_bucket:rate1m
+        expr: sum without (instance) (rate(locklab_pool_wait_seconds_bucket[1m]))
       - record: job_backend:locklab_pool_wait_seconds:p99_rate1m
+        expr: histogram_quantile(0.99, job_backend_le:locklab_pool_wait_seconds_bucket:rate1m) >= 0
+      - record: job_backend:locklab_pool_wait_seconds:p99_bound_rate1m
         expr: |
-          histogram_quantile(0.99, sum without (instance) (rate(locklab_pool_wait_seconds_bucket[1m]))) >= 0
+          histogram_quantile(1, job_backend_le:locklab_pool_wait_seconds_bucket:rate1m >= bool ignoring (le) group_left ()
+            0.99 * (max without (le) (job_backend_le:locklab_pool_wait_seconds_bucket:rate1m) > 0))
 
       # Health checks run every second. `for` covers startup, before the first check.
       - alert: BackendDown
@@ -68,7 +79,8 @@ groups:
 
       - alert: BackendSlow
         expr: |
-          job_backend:locklab_backend_request_duration_seconds:p99_rate1m > 0.05
+          job_backend:locklab_backend_request_duration_seconds:p99_bound_rate1m
+            and on (job, backend) job_backend:locklab_backend_request_duration_seconds:p99_rate1m > 0.05
             and on (job, backend)
               sum without (instance, op, outcome) (
                 increase(locklab_backend_request_duration_seconds_count{backend!~"(postgres|mysql).*"}[1m])
@@ -84,14 +96,15 @@ groups:
         annotations:
           summary: '{{ $labels.backend }} is slow'
           description: >-
-            The p99 latency of {{ $labels.backend }} was about {{ $value | humanizeDuration }} in the last minute.
-            Each purchase waits for several backend requests.
+            The p99 latency of {{ $labels.backend }} was above 50ms and at most {{ $value | humanizeDuration }} in the
+            last minute, as Locklab measured it. Each purchase waits for several backend requests.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#backendslow
           dashboard: http://127.0.0.1:3000/d/locklab-backends
 
       - alert: PoolSaturated
         expr: |
-          job_backend:locklab_pool_wait_seconds:p99_rate1m > 0.1
+          job_backend:locklab_pool_wait_seconds:p99_bound_rate1m
+            and on (job, backend) job_backend:locklab_pool_wait_seconds:p99_rate1m > 0.1
             and on (job, backend) sum without (instance) (increase(locklab_pool_wait_seconds_count[1m])) >= 10
         for: 15s
         keep_firing_for: 1m
@@ -100,8 +113,8 @@ groups:
         annotations:
           summary: 'The {{ $labels.backend }} connection pool is saturated'
           description: >-
-            The p99 wait for a {{ $labels.backend }} connection was about {{ $value | humanizeDuration }} in the
-            last minute. The pool is the bottleneck, not the lock.
+            The p99 wait for a {{ $labels.backend }} connection was above 100ms and at most
+            {{ $value | humanizeDuration }} in the last minute. The pool is the bottleneck, not the lock.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#poolsaturated
           dashboard: http://127.0.0.1:3000/d/locklab-backends
 
@@ -189,11 +202,13 @@ groups:
       # primary drops hung replicas, and BackendDown fires instead.
       - alert: ReplicasDoNotConfirm
         expr: |
-          rate(locklab_redis_ack_shortfalls_total[15s])
-            / sum without (backend, op, outcome) (
-              rate(locklab_backend_request_duration_seconds_count{op="replicate"}[15s])
-            )
-            > 0.05
+          clamp_max(
+            rate(locklab_redis_ack_shortfalls_total[15s])
+              / sum without (backend, op, outcome) (
+                rate(locklab_backend_request_duration_seconds_count{op="replicate"}[15s])
+              ),
+            1
+          ) > 0.05
         for: 30s
         keep_firing_for: 1m
         labels:

@@ -62,7 +62,7 @@ groups:
           summary: '{{ $labels.lock }} oversold'
           description: >-
             lock={{ $labels.lock }} oversold by about {{ printf "%.0f" $value }} on {{ $labels.instance }} in the
-            last 5 minutes. Used correctly, this strategy does not oversell.
+            last 5 minutes. The product's audit, on /products, shows the cause.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#oversold
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -141,20 +141,23 @@ groups:
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#ttlviolations
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
       # At least ten, because one slow manual request would be 100%. After a restart, the raw lease count is
-      # below the increase, so the larger of the two is used.
+      # below the increase, so the larger of the two is used. A violation is counted before its hold ends, so
+      # the ratio can exceed 1.
       - alert: TtlViolations
         expr: |
-          (
-            instance_lock:locklab_lock_ttl_violations:increase5m >= 10
-              unless on (job, instance, lock) instance_lock:locklab_strategy_info:may_oversell
-          )
-            / (
-              locklab_lock_hold_seconds_count > increase(locklab_lock_hold_seconds_count[5m])
-                and on (job, instance) time() - process_start_time_seconds < 300
-              or
-              increase(locklab_lock_hold_seconds_count[5m]) > 0
+          clamp_max(
+            (
+              instance_lock:locklab_lock_ttl_violations:increase5m >= 10
+                unless on (job, instance, lock) instance_lock:locklab_strategy_info:may_oversell
             )
-            > 0.01
+              / (
+                locklab_lock_hold_seconds_count > increase(locklab_lock_hold_seconds_count[5m])
+                  and on (job, instance) time() - process_start_time_seconds < 300
+                or
+                increase(locklab_lock_hold_seconds_count[5m]) > 0
+              ),
+            1
+          ) > 0.01
         labels:
           severity: critical
         annotations:
@@ -165,7 +168,7 @@ groups:
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#ttlviolations
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 
-      # Names the cause of the alerts above. It does not silence them, because the oversell is real.
+      # A possible cause of the alerts above. Counters have no product, so it does not silence them.
       - alert: LockMisused
         expr: |
           locklab_mistakes_total > 0
@@ -176,10 +179,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'Purchases misused {{ $labels.lock }} with mistake={{ $labels.mistake }}'
+          summary: 'Purchases ran under {{ $labels.lock }} with mistake={{ $labels.mistake }}'
           description: >-
             Purchases ran with lock={{ $labels.lock }} and mistake={{ $labels.mistake }} on {{ $labels.instance }}.
-            They can oversell although the lock service works.
+            Such purchases can misuse a working lock. The stock is correct unless an alert reports an oversell or
+            a lost update.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#lockmisused
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -192,9 +196,9 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'The data store rejected stale {{ $labels.lock }} holders'
+          summary: 'The data store rejected stale {{ $labels.lock }} writes'
           description: >-
-            The data store rejected writes with stale fencing tokens under lock={{ $labels.lock }} on
+            The data store rejected stale writes under lock={{ $labels.lock }} on
             {{ $labels.instance }} (about {{ printf "%.0f" $value }} in the last 5 minutes). Those writes changed
             nothing.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#fencingrejections

@@ -3,6 +3,9 @@
 # A one-minute range keeps a 10 s burst long enough for `for: 15s`. Idle time adds no samples, so it does not
 # dilute ratios and quantiles. It does dilute rates: 10 s at 60/s count as 10/s. A ratio without samples is
 # absent, not 0.
+#
+# A quantile is interpolated within its bucket, and can exceed every real sample. So an alert reports the upper
+# bound of that bucket (`p99_bound`): the first one that holds 99% of the samples.
 
 groups:
   - name: locks
@@ -29,6 +32,10 @@ groups:
         expr: histogram_quantile(0.5, job_lock_le:locklab_lock_wait_seconds_bucket:rate1m) >= 0
       - record: job_lock:locklab_lock_wait_seconds:p99_rate1m
         expr: histogram_quantile(0.99, job_lock_le:locklab_lock_wait_seconds_bucket:rate1m) >= 0
+      - record: job_lock:locklab_lock_wait_seconds:p99_bound_rate1m
+        expr: |
+          histogram_quantile(1, job_lock_le:locklab_lock_wait_seconds_bucket:rate1m >= bool ignoring (le) group_left ()
+            0.99 * (max without (le) (job_lock_le:locklab_lock_wait_seconds_bucket:rate1m) > 0))
 
       - record: job_lock:locklab_lock_hold_seconds_count:increase1m
         expr: sum without (instance) (increase(locklab_lock_hold_seconds_count[1m]))
@@ -38,27 +45,39 @@ groups:
         expr: histogram_quantile(0.5, job_lock_le:locklab_lock_hold_seconds_bucket:rate1m) >= 0
       - record: job_lock:locklab_lock_hold_seconds:p99_rate1m
         expr: histogram_quantile(0.99, job_lock_le:locklab_lock_hold_seconds_bucket:rate1m) >= 0
-      - record: job_lock:locklab_lock_hold_ttl_ratio:p99_rate1m
+      - record: job_lock:locklab_lock_hold_seconds:p99_bound_rate1m
         expr: |
-          histogram_quantile(0.99, sum without (instance) (rate(locklab_lock_hold_ttl_ratio_bucket[1m])))
-          >= 0
+          histogram_quantile(1, job_lock_le:locklab_lock_hold_seconds_bucket:rate1m >= bool ignoring (le) group_left ()
+            0.99 * (max without (le) (job_lock_le:locklab_lock_hold_seconds_bucket:rate1m) > 0))
+
+      - record: job_lock_le:locklab_lock_hold_ttl_ratio_bucket:rate1m
+        expr: sum without (instance) (rate(locklab_lock_hold_ttl_ratio_bucket[1m]))
+      - record: job_lock:locklab_lock_hold_ttl_ratio:p99_rate1m
+        expr: histogram_quantile(0.99, job_lock_le:locklab_lock_hold_ttl_ratio_bucket:rate1m) >= 0
+      - record: job_lock:locklab_lock_hold_ttl_ratio:p99_bound_rate1m
+        expr: |
+          histogram_quantile(1, job_lock_le:locklab_lock_hold_ttl_ratio_bucket:rate1m >= bool ignoring (le) group_left ()
+            0.99 * (max without (le) (job_lock_le:locklab_lock_hold_ttl_ratio_bucket:rate1m) > 0))
 
       # 0.75 is a bucket boundary, so the comparison is exact. The sample count comes from this histogram, not
       # from holds, because a lease that is handed over has many holds but one age.
       # To reproduce: k6 run -e TTL=500ms -e DELAY=420ms -e RATE=20 load-tests/high-load-test.js
       - alert: HoldNearTtl
         expr: |
-          job_lock:locklab_lock_hold_ttl_ratio:p99_rate1m > 0.75
+          job_lock:locklab_lock_hold_ttl_ratio:p99_bound_rate1m
+            and on (job, lock) job_lock:locklab_lock_hold_ttl_ratio:p99_rate1m > 0.75
             and on (job, lock) sum without (instance) (increase(locklab_lock_hold_ttl_ratio_count[1m])) >= 10
         for: 15s
         keep_firing_for: 1m
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.lock }} hold times are close to the TTL'
+          summary: '{{ $labels.lock }} hold times {{ if gt $value 1.0 }}exceed{{ else }}are close to{{ end }} the TTL'
           description: >-
-            The p99 hold time of lock={{ $labels.lock }} was {{ $value | humanizePercentage }} of the TTL in the
-            last minute. At 100%, another request can acquire the lock during the work.
+            The p99 hold time of lock={{ $labels.lock }} was above {{ if gt $value 1.0 }}100%{{ else }}75%{{ end }}
+            and at most {{ $value | humanizePercentage }} of the TTL in the last minute.
+            {{ if gt $value 1.0 }}Leases already expire before their release{{ else }}At 100%, another request can
+            acquire the lock during the work{{ end }}.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#holdnearttl
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -66,7 +85,8 @@ groups:
       # Uniform work gives a p99 of two or three times the median.
       - alert: HoldTimesUnusual
         expr: |
-          job_lock:locklab_lock_hold_seconds:p99_rate1m > 0.1
+          job_lock:locklab_lock_hold_seconds:p99_bound_rate1m
+            and on (job, lock) job_lock:locklab_lock_hold_seconds:p99_rate1m > 0.1
             and on (job, lock)
               job_lock:locklab_lock_hold_seconds:p99_rate1m
               > 10 * job_lock:locklab_lock_hold_seconds:p50_rate1m
@@ -78,8 +98,8 @@ groups:
         annotations:
           summary: '{{ $labels.lock }} hold times have a long tail'
           description: >-
-            The p99 hold time of lock={{ $labels.lock }} was about {{ $value | humanizeDuration }} in the last
-            minute, more than ten times the median.
+            The p99 hold time of lock={{ $labels.lock }} was at most {{ $value | humanizeDuration }} in the last
+            minute, and an estimated ten times the median or more.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#holdtimesunusual
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -112,7 +132,7 @@ groups:
           summary: 'High contention on {{ $labels.lock }}'
           description: >-
             {{ $value | humanizePercentage }} of attempts to acquire lock={{ $labels.lock }} found it held in the
-            last minute. The lock limits throughput.
+            last minute. More clients will not sell more.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#highcontention
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -158,7 +178,8 @@ groups:
 
       - alert: LockWaitHigh
         expr: |
-          job_lock:locklab_lock_wait_seconds:p99_rate1m > 1
+          job_lock:locklab_lock_wait_seconds:p99_bound_rate1m
+            and on (job, lock) job_lock:locklab_lock_wait_seconds:p99_rate1m > 1
             and on (job, lock) sum without (instance, outcome) (increase(locklab_lock_wait_seconds_count[1m])) >= 10
         for: 15s
         keep_firing_for: 1m
@@ -167,8 +188,8 @@ groups:
         annotations:
           summary: 'Long lock waits on {{ $labels.lock }}'
           description: >-
-            The p99 wait for lock={{ $labels.lock }}, granted or not, was about {{ $value | humanizeDuration }} in
-            the last minute.
+            The p99 wait for lock={{ $labels.lock }}, granted or not, was above 1s and at most
+            {{ $value | humanizeDuration }} in the last minute.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#lockwaithigh
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 

@@ -23,6 +23,31 @@ groups:
             }[1m])
           )
           / (job:http_server_request_duration_seconds_count:rate1m > 0)
+      - record: instance:locklab_scheduler_wait_seconds_count:increase1m
+        expr: sum without (gate) (increase(locklab_scheduler_wait_seconds_count[1m]))
+      - record: instance:locklab_scheduler_wait_seconds:mean_rate1m
+        expr: |
+          sum without (gate) (increase(locklab_scheduler_wait_seconds_sum[1m]))
+          / (instance:locklab_scheduler_wait_seconds_count:increase1m > 0)
+
+      # A busy instance with 64 clients waits for a few milliseconds. The minimum count excludes a small burst
+      # that meets a stall of the machine.
+      # To reproduce: wrk -c5000 -d30s "http://127.0.0.1:8080/purchase?lock=atomic"
+      - alert: LocklabSaturated
+        expr: |
+          instance:locklab_scheduler_wait_seconds:mean_rate1m > 0.02
+            and instance:locklab_scheduler_wait_seconds_count:increase1m >= 500
+        for: 15s
+        keep_firing_for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} has more work than CPU'
+          description: >-
+            New purchases and retries waited {{ $value | humanizeDuration }} on average for their turn on
+            {{ $labels.instance }} in the last minute. That delay is Locklab's, and not the lock's.
+          runbook_url: http://127.0.0.1:8080/docs/alerts.md#locklabsaturated
+          dashboard: http://127.0.0.1:3000/d/locklab-overview
 
       # To reproduce: curl "http://127.0.0.1:8080/purchase?fault=crash@after-acquire&product=p[1-20]"
       - alert: HttpErrors
@@ -37,7 +62,7 @@ groups:
           summary: 'HTTP error rate above 1%'
           description: >-
             {{ $value | humanizePercentage }} of requests to {{ $labels.job }} got a 5xx in the last minute. Losing
-            a race returns 200, so these are real failures.
+            a race returns 200, so these requests failed or were shed.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#httperrors
           dashboard: http://127.0.0.1:3000/d/locklab-overview
       - alert: HttpErrors
@@ -52,7 +77,7 @@ groups:
           summary: 'HTTP error rate above 5%'
           description: >-
             {{ $value | humanizePercentage }} of requests to {{ $labels.job }} got a 5xx in the last minute. Losing
-            a race returns 200, so these are real failures.
+            a race returns 200, so these requests failed or were shed.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#httperrors
           dashboard: http://127.0.0.1:3000/d/locklab-overview
 

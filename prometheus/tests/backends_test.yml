@@ -99,7 +99,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, backend: redis}
             exp_annotations:
               summary: 'redis is slow'
-              description: 'The p99 latency of redis was about 75ms in the last minute. Each purchase waits for several backend requests.'
+              description: 'The p99 latency of redis was above 50ms and at most 100ms in the last minute, as Locklab measured it. Each purchase waits for several backend requests.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#backendslow'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
       - eval_time: 110s
@@ -108,7 +108,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, backend: redis}
             exp_annotations:
               summary: 'redis is slow'
-              description: 'The p99 latency of redis was about 75ms in the last minute. Each purchase waits for several backend requests.'
+              description: 'The p99 latency of redis was above 50ms and at most 100ms in the last minute, as Locklab measured it. Each purchase waits for several backend requests.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#backendslow'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
       - {eval_time: 200s, alertname: BackendSlow}
@@ -163,7 +163,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, backend: mysql}
             exp_annotations:
               summary: 'mysql is slow'
-              description: 'The p99 latency of mysql was about 99.5ms in the last minute. Each purchase waits for several backend requests.'
+              description: 'The p99 latency of mysql was above 50ms and at most 100ms in the last minute, as Locklab measured it. Each purchase waits for several backend requests.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#backendslow'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
 
@@ -183,7 +183,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, backend: redis}
             exp_annotations:
               summary: 'The redis connection pool is saturated'
-              description: 'The p99 wait for a redis connection was about 175ms in the last minute. The pool is the bottleneck, not the lock.'
+              description: 'The p99 wait for a redis connection was above 100ms and at most 250ms in the last minute. The pool is the bottleneck, not the lock.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#poolsaturated'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
       - eval_time: 110s
@@ -192,7 +192,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, backend: redis}
             exp_annotations:
               summary: 'The redis connection pool is saturated'
-              description: 'The p99 wait for a redis connection was about 175ms in the last minute. The pool is the bottleneck, not the lock.'
+              description: 'The p99 wait for a redis connection was above 100ms and at most 250ms in the last minute. The pool is the bottleneck, not the lock.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#poolsaturated'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
       - {eval_time: 200s, alertname: PoolSaturated}

@@ -21,7 +21,7 @@ tests:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
               summary: 'safe oversold'
-              description: 'lock=safe oversold by about 7 on a:8080 in the last 5 minutes. Used correctly, this strategy does not oversell.'
+              description: 'lock=safe oversold by about 7 on a:8080 in the last 5 minutes. The product''s audit, on /products, shows the cause.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - {eval_time: 10s, alertname: UnsafeStrategyOversold}
@@ -31,7 +31,7 @@ tests:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
               summary: 'safe oversold'
-              description: 'lock=safe oversold by about 7 on a:8080 in the last 5 minutes. Used correctly, this strategy does not oversell.'
+              description: 'lock=safe oversold by about 7 on a:8080 in the last 5 minutes. The product''s audit, on /products, shows the cause.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - {eval_time: 615s, alertname: Oversold}
@@ -57,19 +57,19 @@ tests:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: atomic}
             exp_annotations:
               summary: 'atomic oversold'
-              description: 'lock=atomic oversold by about 1 on a:8080 in the last 5 minutes. Used correctly, this strategy does not oversell.'
+              description: 'lock=atomic oversold by about 1 on a:8080 in the last 5 minutes. The product''s audit, on /products, shows the cause.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=atomic'
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
               summary: 'fenced oversold'
-              description: 'lock=fenced oversold by about 1 on a:8080 in the last 5 minutes. Used correctly, this strategy does not oversell.'
+              description: 'lock=fenced oversold by about 1 on a:8080 in the last 5 minutes. The product''s audit, on /products, shows the cause.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: watchdog}
             exp_annotations:
               summary: 'watchdog oversold'
-              description: 'lock=watchdog oversold by about 1 on a:8080 in the last 5 minutes. Used correctly, this strategy does not oversell.'
+              description: 'lock=watchdog oversold by about 1 on a:8080 in the last 5 minutes. The product''s audit, on /products, shows the cause.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=watchdog'
       - {eval_time: 10s, alertname: UnsafeStrategyOversold}
@@ -137,7 +137,7 @@ tests:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: new}
             exp_annotations:
               summary: 'new oversold'
-              description: 'lock=new oversold by about 1 on a:8080 in the last 5 minutes. Used correctly, this strategy does not oversell.'
+              description: 'lock=new oversold by about 1 on a:8080 in the last 5 minutes. The product''s audit, on /products, shows the cause.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=new'
       - {eval_time: 10s, alertname: UnsafeStrategyOversold}
@@ -160,7 +160,7 @@ tests:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: mutex}
             exp_annotations:
               summary: 'mutex oversold'
-              description: 'lock=mutex oversold by about 1 on a:8080 in the last 5 minutes. Used correctly, this strategy does not oversell.'
+              description: 'lock=mutex oversold by about 1 on a:8080 in the last 5 minutes. The product''s audit, on /products, shows the cause.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=mutex'
       - {eval_time: 10s, alertname: UnsafeStrategyOversold}
@@ -211,7 +211,7 @@ tests:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
               summary: 'safe oversold'
-              description: 'lock=safe oversold by about 1 on a:8080 in the last 5 minutes. Used correctly, this strategy does not oversell.'
+              description: 'lock=safe oversold by about 1 on a:8080 in the last 5 minutes. The product''s audit, on /products, shows the cause.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 200s
@@ -244,7 +244,7 @@ tests:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: mutex}
             exp_annotations:
               summary: 'mutex oversold'
-              description: 'lock=mutex oversold by about 1 on a:8080 in the last 5 minutes. Used correctly, this strategy does not oversell.'
+              description: 'lock=mutex oversold by about 1 on a:8080 in the last 5 minutes. The product''s audit, on /products, shows the cause.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=mutex'
       - eval_time: 350s
@@ -286,13 +286,13 @@ tests:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: mutex}
             exp_annotations:
               summary: 'mutex oversold'
-              description: 'lock=mutex oversold by about 1 on a:8080 in the last 5 minutes. Used correctly, this strategy does not oversell.'
+              description: 'lock=mutex oversold by about 1 on a:8080 in the last 5 minutes. The product''s audit, on /products, shows the cause.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=mutex'
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: none}
             exp_annotations:
               summary: 'none oversold'
-              description: 'lock=none oversold by about 1 on a:8080 in the last 5 minutes. Used correctly, this strategy does not oversell.'
+              description: 'lock=none oversold by about 1 on a:8080 in the last 5 minutes. The product''s audit, on /products, shows the cause.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=none'
       - eval_time: 350s
@@ -392,7 +392,7 @@ tests:
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
               summary: 'safe oversold'
-              description: 'lock=safe oversold by about 1 on a:8080 in the last 5 minutes. Used correctly, this strategy does not oversell.'
+              description: 'lock=safe oversold by about 1 on a:8080 in the last 5 minutes. The product''s audit, on /products, shows the cause.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#oversold'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 5s
@@ -738,8 +738,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
-              summary: 'The data store rejected stale fenced holders'
-              description: 'The data store rejected writes with stale fencing tokens under lock=fenced on a:8080 (about 1 in the last 5 minutes). Those writes changed nothing.'
+              summary: 'The data store rejected stale fenced writes'
+              description: 'The data store rejected stale writes under lock=fenced on a:8080 (about 1 in the last 5 minutes). Those writes changed nothing.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#fencingrejections'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
       - eval_time: 200s
@@ -747,8 +747,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
-              summary: 'The data store rejected stale fenced holders'
-              description: 'The data store rejected writes with stale fencing tokens under lock=fenced on a:8080 (about 1 in the last 5 minutes). Those writes changed nothing.'
+              summary: 'The data store rejected stale fenced writes'
+              description: 'The data store rejected stale writes under lock=fenced on a:8080 (about 1 in the last 5 minutes). Those writes changed nothing.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#fencingrejections'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
       - {eval_time: 320s, alertname: FencingRejections}
@@ -782,14 +782,37 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: fenced, mistake: wrong-key}
             exp_annotations:
-              summary: 'Purchases misused fenced with mistake=wrong-key'
-              description: 'Purchases ran with lock=fenced and mistake=wrong-key on a:8080. They can oversell although the lock service works.'
+              summary: 'Purchases ran under fenced with mistake=wrong-key'
+              description: 'Purchases ran with lock=fenced and mistake=wrong-key on a:8080. Such purchases can misuse a working lock. The stock is correct unless an alert reports an oversell or a lost update.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#lockmisused'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
           - exp_labels: {severity: warning, job: locklab, instance: 'b:8080', lock: fenced, mistake: fail-open}
             exp_annotations:
-              summary: 'Purchases misused fenced with mistake=fail-open'
-              description: 'Purchases ran with lock=fenced and mistake=fail-open on b:8080. They can oversell although the lock service works.'
+              summary: 'Purchases ran under fenced with mistake=fail-open'
+              description: 'Purchases ran with lock=fenced and mistake=fail-open on b:8080. Such purchases can misuse a working lock. The stock is correct unless an alert reports an oversell or a lost update.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#lockmisused'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
       - {eval_time: 615s, alertname: LockMisused}
+
+  - name: no more than all leases expire, although some are still held
+    interval: 1s
+    input_series:
+      - {series: 'process_start_time_seconds{job="locklab", instance="a:8080"}', values: '0x30'}
+      - {series: 'locklab_lock_ttl_violations_total{job="locklab", instance="a:8080", lock="fenced", stage="work"}', values: '0x9 27x20'}
+      - {series: 'locklab_lock_hold_seconds_count{job="locklab", instance="a:8080", lock="fenced"}', values: '0x9 26x20'}
+    alert_rule_test:
+      - eval_time: 20s
+        alertname: TtlViolations
+        exp_alerts:
+          - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: fenced}
+            exp_annotations:
+              summary: 'fenced leases expired before the work finished'
+              description: 'Leases of lock=fenced on a:8080 expired before the work finished (about 27 in the last 5 minutes).'
+              runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
+              dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
+          - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: fenced}
+            exp_annotations:
+              summary: 'The TTL of fenced is too short for the work'
+              description: '100% of lock=fenced leases on a:8080 expired before the work finished in the last 5 minutes.'
+              runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
+              dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'

@@ -21,7 +21,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
               summary: 'safe hold times are close to the TTL'
-              description: 'The p99 hold time of lock=safe was 82.5% of the TTL in the last minute. At 100%, another request can acquire the lock during the work.'
+              description: 'The p99 hold time of lock=safe was above 75% and at most 90% of the TTL in the last minute. At 100%, another request can acquire the lock during the work.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#holdnearttl'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 110s
@@ -30,7 +30,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
               summary: 'safe hold times are close to the TTL'
-              description: 'The p99 hold time of lock=safe was 82.5% of the TTL in the last minute. At 100%, another request can acquire the lock during the work.'
+              description: 'The p99 hold time of lock=safe was above 75% and at most 90% of the TTL in the last minute. At 100%, another request can acquire the lock during the work.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#holdnearttl'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - {eval_time: 200s, alertname: HoldNearTtl}
@@ -80,13 +80,13 @@ tests:
           - exp_labels: {severity: warning, job: locklab, lock: fenced}
             exp_annotations:
               summary: 'fenced hold times have a long tail'
-              description: 'The p99 hold time of lock=fenced was about 175ms in the last minute, more than ten times the median.'
+              description: 'The p99 hold time of lock=fenced was at most 250ms in the last minute, and an estimated ten times the median or more.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#holdtimesunusual'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
               summary: 'safe hold times have a long tail'
-              description: 'The p99 hold time of lock=safe was about 900ms in the last minute, more than ten times the median.'
+              description: 'The p99 hold time of lock=safe was at most 1s in the last minute, and an estimated ten times the median or more.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#holdtimesunusual'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 110s
@@ -95,13 +95,13 @@ tests:
           - exp_labels: {severity: warning, job: locklab, lock: fenced}
             exp_annotations:
               summary: 'fenced hold times have a long tail'
-              description: 'The p99 hold time of lock=fenced was about 175ms in the last minute, more than ten times the median.'
+              description: 'The p99 hold time of lock=fenced was at most 250ms in the last minute, and an estimated ten times the median or more.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#holdtimesunusual'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
               summary: 'safe hold times have a long tail'
-              description: 'The p99 hold time of lock=safe was about 900ms in the last minute, more than ten times the median.'
+              description: 'The p99 hold time of lock=safe was at most 1s in the last minute, and an estimated ten times the median or more.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#holdtimesunusual'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - {eval_time: 200s, alertname: HoldTimesUnusual}
@@ -145,7 +145,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
               summary: 'High contention on safe'
-              description: '94.74% of attempts to acquire lock=safe found it held in the last minute. The lock limits throughput.'
+              description: '94.74% of attempts to acquire lock=safe found it held in the last minute. More clients will not sell more.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#highcontention'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 115s
@@ -154,7 +154,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
               summary: 'High contention on safe'
-              description: '94.74% of attempts to acquire lock=safe found it held in the last minute. The lock limits throughput.'
+              description: '94.74% of attempts to acquire lock=safe found it held in the last minute. More clients will not sell more.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#highcontention'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - {eval_time: 130s, alertname: HighContention}
@@ -222,7 +222,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
               summary: 'High contention on safe'
-              description: '95% of attempts to acquire lock=safe found it held in the last minute. The lock limits throughput.'
+              description: '95% of attempts to acquire lock=safe found it held in the last minute. More clients will not sell more.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#highcontention'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 60s
@@ -231,7 +231,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
               summary: 'High contention on safe'
-              description: '95% of attempts to acquire lock=safe found it held in the last minute. The lock limits throughput.'
+              description: '95% of attempts to acquire lock=safe found it held in the last minute. More clients will not sell more.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#highcontention'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
 
@@ -428,7 +428,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
               summary: 'Long lock waits on safe'
-              description: 'The p99 wait for lock=safe, granted or not, was about 2s in the last minute.'
+              description: 'The p99 wait for lock=safe, granted or not, was above 1s and at most 2.5s in the last minute.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#lockwaithigh'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 110s
@@ -437,7 +437,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
               summary: 'Long lock waits on safe'
-              description: 'The p99 wait for lock=safe, granted or not, was about 2s in the last minute.'
+              description: 'The p99 wait for lock=safe, granted or not, was above 1s and at most 2.5s in the last minute.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#lockwaithigh'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - {eval_time: 200s, alertname: LockWaitHigh}
@@ -598,3 +598,23 @@ tests:
         exp_samples:
           - {labels: '{alertname="AmbiguousAcquires", instance="a:8080"}', value: 1}
           - {labels: '{alertname="OrphanedLocks", instance="a:8080"}', value: 1}
+
+  - name: every lease is held for 3.4 times its TTL
+    interval: 1s
+    input_series:
+      - {series: 'locklab_lock_hold_ttl_ratio_bucket{job="locklab", instance="a:8080", lock="fenced", le="1"}', values: '0+0x60'}
+      - {series: 'locklab_lock_hold_ttl_ratio_bucket{job="locklab", instance="a:8080", lock="fenced", le="3"}', values: '0+0x60'}
+      - {series: 'locklab_lock_hold_ttl_ratio_bucket{job="locklab", instance="a:8080", lock="fenced", le="3.5"}', values: '0+8x60'}
+      - {series: 'locklab_lock_hold_ttl_ratio_bucket{job="locklab", instance="a:8080", lock="fenced", le="4"}', values: '0+8x60'}
+      - {series: 'locklab_lock_hold_ttl_ratio_bucket{job="locklab", instance="a:8080", lock="fenced", le="+Inf"}', values: '0+8x60'}
+      - {series: 'locklab_lock_hold_ttl_ratio_count{job="locklab", instance="a:8080", lock="fenced"}', values: '0+8x60'}
+    alert_rule_test:
+      - eval_time: 30s
+        alertname: HoldNearTtl
+        exp_alerts:
+          - exp_labels: {severity: warning, job: locklab, lock: fenced}
+            exp_annotations:
+              summary: 'fenced hold times exceed the TTL'
+              description: 'The p99 hold time of lock=fenced was above 100% and at most 350% of the TTL in the last minute. Leases already expire before their release.'
+              runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#holdnearttl'
+              dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'

@@ -19,7 +19,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab}
             exp_annotations:
               summary: 'HTTP error rate above 1%'
-              description: '4.545% of requests to locklab got a 5xx in the last minute. Losing a race returns 200, so these are real failures.'
+              description: '4.545% of requests to locklab got a 5xx in the last minute. Losing a race returns 200, so these requests failed or were shed.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#httperrors'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
       - eval_time: 115s
@@ -28,7 +28,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab}
             exp_annotations:
               summary: 'HTTP error rate above 1%'
-              description: '4.545% of requests to locklab got a 5xx in the last minute. Losing a race returns 200, so these are real failures.'
+              description: '4.545% of requests to locklab got a 5xx in the last minute. Losing a race returns 200, so these requests failed or were shed.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#httperrors'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
       - {eval_time: 130s, alertname: HttpErrors}
@@ -46,7 +46,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab}
             exp_annotations:
               summary: 'HTTP error rate above 1%'
-              description: '1.5% of requests to locklab got a 5xx in the last minute. Losing a race returns 200, so these are real failures.'
+              description: '1.5% of requests to locklab got a 5xx in the last minute. Losing a race returns 200, so these requests failed or were shed.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#httperrors'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
 
@@ -63,7 +63,7 @@ tests:
           - exp_labels: {severity: critical, job: locklab}
             exp_annotations:
               summary: 'HTTP error rate above 5%'
-              description: '8.333% of requests to locklab got a 5xx in the last minute. Losing a race returns 200, so these are real failures.'
+              description: '8.333% of requests to locklab got a 5xx in the last minute. Losing a race returns 200, so these requests failed or were shed.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#httperrors'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
       - eval_time: 35s
@@ -72,13 +72,13 @@ tests:
           - exp_labels: {severity: warning, job: locklab}
             exp_annotations:
               summary: 'HTTP error rate above 1%'
-              description: '8.333% of requests to locklab got a 5xx in the last minute. Losing a race returns 200, so these are real failures.'
+              description: '8.333% of requests to locklab got a 5xx in the last minute. Losing a race returns 200, so these requests failed or were shed.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#httperrors'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
           - exp_labels: {severity: critical, job: locklab}
             exp_annotations:
               summary: 'HTTP error rate above 5%'
-              description: '8.333% of requests to locklab got a 5xx in the last minute. Losing a race returns 200, so these are real failures.'
+              description: '8.333% of requests to locklab got a 5xx in the last minute. Losing a race returns 200, so these requests failed or were shed.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#httperrors'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
       - eval_time: 115s
@@ -87,13 +87,13 @@ tests:
           - exp_labels: {severity: warning, job: locklab}
             exp_annotations:
               summary: 'HTTP error rate above 1%'
-              description: '8.333% of requests to locklab got a 5xx in the last minute. Losing a race returns 200, so these are real failures.'
+              description: '8.333% of requests to locklab got a 5xx in the last minute. Losing a race returns 200, so these requests failed or were shed.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#httperrors'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
           - exp_labels: {severity: critical, job: locklab}
             exp_annotations:
               summary: 'HTTP error rate above 5%'
-              description: '8.333% of requests to locklab got a 5xx in the last minute. Losing a race returns 200, so these are real failures.'
+              description: '8.333% of requests to locklab got a 5xx in the last minute. Losing a race returns 200, so these requests failed or were shed.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#httperrors'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
       - {eval_time: 130s, alertname: HttpErrors}
@@ -384,3 +384,47 @@ tests:
         expr: 'count by (alertname, instance) (ALERTS{alertname!="Watchdog", alertstate="firing"})'
         exp_samples:
           - {labels: '{alertname="HistoryDropped", instance="a:8080"}', value: 1}
+
+  - name: one of two instances is saturated for 30 s, at both gates together
+    interval: 1s
+    input_series:
+      - {series: 'locklab_scheduler_wait_seconds_sum{job="locklab", instance="a:8080", gate="request"}', values: '0+10x30 300x200'}
+      - {series: 'locklab_scheduler_wait_seconds_count{job="locklab", instance="a:8080", gate="request"}', values: '0+1000x30 30000x200'}
+      - {series: 'locklab_scheduler_wait_seconds_sum{job="locklab", instance="a:8080", gate="retry"}', values: '0+40x30 1200x200'}
+      - {series: 'locklab_scheduler_wait_seconds_count{job="locklab", instance="a:8080", gate="retry"}', values: '0+1000x30 30000x200'}
+      - {series: 'locklab_scheduler_wait_seconds_sum{job="locklab", instance="b:8080", gate="request"}', values: '0+9x30 270x200'}
+      - {series: 'locklab_scheduler_wait_seconds_count{job="locklab", instance="b:8080", gate="request"}', values: '0+9000x30 270000x200'}
+    alert_rule_test:
+      - {eval_time: 15s, alertname: LocklabSaturated}
+      - eval_time: 20s
+        alertname: LocklabSaturated
+        exp_alerts:
+          - exp_labels: {severity: warning, job: locklab, instance: 'a:8080'}
+            exp_annotations:
+              summary: 'a:8080 has more work than CPU'
+              description: "New purchases and retries waited 25ms on average for their turn on a:8080 in the last minute. That delay is Locklab's, and not the lock's."
+              runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#locklabsaturated'
+              dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
+      - eval_time: 120s
+        alertname: LocklabSaturated
+        exp_alerts:
+          - exp_labels: {severity: warning, job: locklab, instance: 'a:8080'}
+            exp_annotations:
+              summary: 'a:8080 has more work than CPU'
+              description: "New purchases and retries waited 25ms on average for their turn on a:8080 in the last minute. That delay is Locklab's, and not the lock's."
+              runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#locklabsaturated'
+              dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
+      - {eval_time: 200s, alertname: LocklabSaturated}
+
+  - name: a busy instance, a small burst with long waits, and an idle instance are not saturated
+    interval: 1s
+    input_series:
+      - {series: 'locklab_scheduler_wait_seconds_sum{job="locklab", instance="a:8080", gate="request"}', values: '0+19x30 570x200'}
+      - {series: 'locklab_scheduler_wait_seconds_count{job="locklab", instance="a:8080", gate="request"}', values: '0+1000x30 30000x200'}
+      - {series: 'locklab_scheduler_wait_seconds_sum{job="locklab", instance="b:8080", gate="request"}', values: '0+7.5x30 225x200'}
+      - {series: 'locklab_scheduler_wait_seconds_count{job="locklab", instance="b:8080", gate="request"}', values: '0+15x30 450x200'}
+      - {series: 'locklab_scheduler_wait_seconds_sum{job="locklab", instance="c:8080", gate="request"}', values: '0+0x30 0x200'}
+      - {series: 'locklab_scheduler_wait_seconds_count{job="locklab", instance="c:8080", gate="request"}', values: '0+0x30 0x200'}
+    alert_rule_test:
+      - {eval_time: 30s, alertname: LocklabSaturated}
+      - {eval_time: 60s, alertname: LocklabSaturated}

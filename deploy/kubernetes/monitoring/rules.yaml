@@ -13,21 +13,32 @@ spec:
       rules:
         # Excludes operations that wait for a row or a database lock, which measure contention, not database
         # latency.
+        - record: job_backend_le:locklab_backend_request_duration_seconds_bucket:rate1m
+          expr: |
+            sum without (instance, op, outcome) (
+              rate(locklab_backend_request_duration_seconds_bucket{backend!~"(postgres|mysql).*"}[1m])
+              or
+              rate(locklab_backend_request_duration_seconds_bucket{
+                backend=~"(postgres|mysql).*", op=~"acquire|begin|commit|read|release|renew|rollback"
+              }[1m])
+            )
         - record: job_backend:locklab_backend_request_duration_seconds:p99_rate1m
+          expr: histogram_quantile(0.99, job_backend_le:locklab_backend_request_duration_seconds_bucket:rate1m) >= 0
+        # The upper bound of the p99's bucket: see locks.yml.
+        - record: job_backend:locklab_backend_request_duration_seconds:p99_bound_rate1m
           expr: |
-            histogram_quantile(
-              0.99,
-              sum without (instance, op, outcome) (
-                rate(locklab_backend_request_duration_seconds_bucket{backend!~"(postgres|mysql).*"}[1m])
-                or
-                rate(locklab_backend_request_duration_seconds_bucket{
-                  backend=~"(postgres|mysql).*", op=~"acquire|begin|commit|read|release|renew|rollback"
-                }[1m])
-              )
-            ) >= 0
+            histogram_quantile(1, job_backend_le:locklab_backend_request_duration_seconds_bucket:rate1m
+              >= bool ignoring (le) group_left ()
+              0.99 * (max without (le) (job_backend_le:locklab_backend_request_duration_seconds_bucket:rate1m) > 0))
+
+        - record: job_backend_le:locklab_pool_wait_seconds_bucket:rate1m
+          expr: sum without (instance) (rate(locklab_pool_wait_seconds_bucket[1m]))
         - record: job_backend:locklab_pool_wait_seconds:p99_rate1m
+          expr: histogram_quantile(0.99, job_backend_le:locklab_pool_wait_seconds_bucket:rate1m) >= 0
+        - record: job_backend:locklab_pool_wait_seconds:p99_bound_rate1m
           expr: |
-            histogram_quantile(0.99, sum without (instance) (rate(locklab_pool_wait_seconds_bucket[1m]))) >= 0
+            histogram_quantile(1, job_backend_le:locklab_pool_wait_seconds_bucket:rate1m >= bool ignoring (le) group_left ()
+              0.99 * (max without (le) (job_backend_le:locklab_pool_wait_seconds_bucket:rate1m) > 0))
 
         # Health checks run every second. `for` covers startup, before the first check.
         - alert: BackendDown
@@ -75,7 +86,8 @@ spec:
 
         - alert: BackendSlow
           expr: |
-            job_backend:locklab_backend_request_duration_seconds:p99_rate1m > 0.05
+            job_backend:locklab_backend_request_duration_seconds:p99_bound_rate1m
+              and on (job, backend) job_backend:locklab_backend_request_duration_seconds:p99_rate1m > 0.05
               and on (job, backend)
                 sum without (instance, op, outcome) (
                   increase(locklab_backend_request_duration_seconds_count{backend!~"(postgres|mysql).*"}[1m])
@@ -91,14 +103,15 @@ spec:
           annotations:
             summary: '{{ $labels.backend }} is slow'
             description: >-
-              The p99 latency of {{ $labels.backend }} was about {{ $value | humanizeDuration }} in the last minute.
-              Each purchase waits for several backend requests.
+              The p99 latency of {{ $labels.backend }} was above 50ms and at most {{ $value | humanizeDuration }} in the
+              last minute, as Locklab measured it. Each purchase waits for several backend requests.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#backendslow
             dashboard: http://grafana.monitoring.svc/d/locklab-backends
 
         - alert: PoolSaturated
           expr: |
-            job_backend:locklab_pool_wait_seconds:p99_rate1m > 0.1
+            job_backend:locklab_pool_wait_seconds:p99_bound_rate1m
+              and on (job, backend) job_backend:locklab_pool_wait_seconds:p99_rate1m > 0.1
               and on (job, backend) sum without (instance) (increase(locklab_pool_wait_seconds_count[1m])) >= 10
           for: 15s
           keep_firing_for: 1m
@@ -107,8 +120,8 @@ spec:
           annotations:
             summary: 'The {{ $labels.backend }} connection pool is saturated'
             description: >-
-              The p99 wait for a {{ $labels.backend }} connection was about {{ $value | humanizeDuration }} in the
-              last minute. The pool is the bottleneck, not the lock.
+              The p99 wait for a {{ $labels.backend }} connection was above 100ms and at most
+              {{ $value | humanizeDuration }} in the last minute. The pool is the bottleneck, not the lock.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#poolsaturated
             dashboard: http://grafana.monitoring.svc/d/locklab-backends
 
@@ -196,11 +209,13 @@ spec:
         # primary drops hung replicas, and BackendDown fires instead.
         - alert: ReplicasDoNotConfirm
           expr: |
-            rate(locklab_redis_ack_shortfalls_total[15s])
-              / sum without (backend, op, outcome) (
-                rate(locklab_backend_request_duration_seconds_count{op="replicate"}[15s])
-              )
-              > 0.05
+            clamp_max(
+              rate(locklab_redis_ack_shortfalls_total[15s])
+                / sum without (backend, op, outcome) (
+                  rate(locklab_backend_request_duration_seconds_count{op="replicate"}[15s])
+                ),
+              1
+            ) > 0.05
           for: 30s
           keep_firing_for: 1m
           labels:
@@ -297,7 +312,7 @@ spec:
             summary: '{{ $labels.lock }} oversold'
             description: >-
               lock={{ $labels.lock }} oversold by about {{ printf "%.0f" $value }} on {{ $labels.instance }} in the
-              last 5 minutes. Used correctly, this strategy does not oversell.
+              last 5 minutes. The product's audit, on /products, shows the cause.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#oversold
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -376,20 +391,23 @@ spec:
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#ttlviolations
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
         # At least ten, because one slow manual request would be 100%. After a restart, the raw lease count is
-        # below the increase, so the larger of the two is used.
+        # below the increase, so the larger of the two is used. A violation is counted before its hold ends, so
+        # the ratio can exceed 1.
         - alert: TtlViolations
           expr: |
-            (
-              instance_lock:locklab_lock_ttl_violations:increase5m >= 10
-                unless on (job, instance, lock) instance_lock:locklab_strategy_info:may_oversell
-            )
-              / (
-                locklab_lock_hold_seconds_count > increase(locklab_lock_hold_seconds_count[5m])
-                  and on (job, instance) time() - process_start_time_seconds < 300
-                or
-                increase(locklab_lock_hold_seconds_count[5m]) > 0
+            clamp_max(
+              (
+                instance_lock:locklab_lock_ttl_violations:increase5m >= 10
+                  unless on (job, instance, lock) instance_lock:locklab_strategy_info:may_oversell
               )
-              > 0.01
+                / (
+                  locklab_lock_hold_seconds_count > increase(locklab_lock_hold_seconds_count[5m])
+                    and on (job, instance) time() - process_start_time_seconds < 300
+                  or
+                  increase(locklab_lock_hold_seconds_count[5m]) > 0
+                ),
+              1
+            ) > 0.01
           labels:
             severity: critical
           annotations:
@@ -400,7 +418,7 @@ spec:
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#ttlviolations
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 
-        # Names the cause of the alerts above. It does not silence them, because the oversell is real.
+        # A possible cause of the alerts above. Counters have no product, so it does not silence them.
         - alert: LockMisused
           expr: |
             locklab_mistakes_total > 0
@@ -411,10 +429,11 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'Purchases misused {{ $labels.lock }} with mistake={{ $labels.mistake }}'
+            summary: 'Purchases ran under {{ $labels.lock }} with mistake={{ $labels.mistake }}'
             description: >-
               Purchases ran with lock={{ $labels.lock }} and mistake={{ $labels.mistake }} on {{ $labels.instance }}.
-              They can oversell although the lock service works.
+              Such purchases can misuse a working lock. The stock is correct unless an alert reports an oversell or
+              a lost update.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#lockmisused
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -427,9 +446,9 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'The data store rejected stale {{ $labels.lock }} holders'
+            summary: 'The data store rejected stale {{ $labels.lock }} writes'
             description: >-
-              The data store rejected writes with stale fencing tokens under lock={{ $labels.lock }} on
+              The data store rejected stale writes under lock={{ $labels.lock }} on
               {{ $labels.instance }} (about {{ printf "%.0f" $value }} in the last 5 minutes). Those writes changed
               nothing.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#fencingrejections
@@ -445,6 +464,9 @@ spec:
   # A one-minute range keeps a 10 s burst long enough for `for: 15s`. Idle time adds no samples, so it does not
   # dilute ratios and quantiles. It does dilute rates: 10 s at 60/s count as 10/s. A ratio without samples is
   # absent, not 0.
+  #
+  # A quantile is interpolated within its bucket, and can exceed every real sample. So an alert reports the upper
+  # bound of that bucket (`p99_bound`): the first one that holds 99% of the samples.
 
   groups:
     - name: locks
@@ -471,6 +493,10 @@ spec:
           expr: histogram_quantile(0.5, job_lock_le:locklab_lock_wait_seconds_bucket:rate1m) >= 0
         - record: job_lock:locklab_lock_wait_seconds:p99_rate1m
           expr: histogram_quantile(0.99, job_lock_le:locklab_lock_wait_seconds_bucket:rate1m) >= 0
+        - record: job_lock:locklab_lock_wait_seconds:p99_bound_rate1m
+          expr: |
+            histogram_quantile(1, job_lock_le:locklab_lock_wait_seconds_bucket:rate1m >= bool ignoring (le) group_left ()
+              0.99 * (max without (le) (job_lock_le:locklab_lock_wait_seconds_bucket:rate1m) > 0))
 
         - record: job_lock:locklab_lock_hold_seconds_count:increase1m
           expr: sum without (instance) (increase(locklab_lock_hold_seconds_count[1m]))
@@ -480,27 +506,39 @@ spec:
           expr: histogram_quantile(0.5, job_lock_le:locklab_lock_hold_seconds_bucket:rate1m) >= 0
         - record: job_lock:locklab_lock_hold_seconds:p99_rate1m
           expr: histogram_quantile(0.99, job_lock_le:locklab_lock_hold_seconds_bucket:rate1m) >= 0
-        - record: job_lock:locklab_lock_hold_ttl_ratio:p99_rate1m
+        - record: job_lock:locklab_lock_hold_seconds:p99_bound_rate1m
           expr: |
-            histogram_quantile(0.99, sum without (instance) (rate(locklab_lock_hold_ttl_ratio_bucket[1m])))
-            >= 0
+            histogram_quantile(1, job_lock_le:locklab_lock_hold_seconds_bucket:rate1m >= bool ignoring (le) group_left ()
+              0.99 * (max without (le) (job_lock_le:locklab_lock_hold_seconds_bucket:rate1m) > 0))
+
+        - record: job_lock_le:locklab_lock_hold_ttl_ratio_bucket:rate1m
+          expr: sum without (instance) (rate(locklab_lock_hold_ttl_ratio_bucket[1m]))
+        - record: job_lock:locklab_lock_hold_ttl_ratio:p99_rate1m
+          expr: histogram_quantile(0.99, job_lock_le:locklab_lock_hold_ttl_ratio_bucket:rate1m) >= 0
+        - record: job_lock:locklab_lock_hold_ttl_ratio:p99_bound_rate1m
+          expr: |
+            histogram_quantile(1, job_lock_le:locklab_lock_hold_ttl_ratio_bucket:rate1m >= bool ignoring (le) group_left ()
+              0.99 * (max without (le) (job_lock_le:locklab_lock_hold_ttl_ratio_bucket:rate1m) > 0))
 
         # 0.75 is a bucket boundary, so the comparison is exact. The sample count comes from this histogram, not
         # from holds, because a lease that is handed over has many holds but one age.
         # To reproduce: k6 run -e TTL=500ms -e DELAY=420ms -e RATE=20 load-tests/high-load-test.js
         - alert: HoldNearTtl
           expr: |
-            job_lock:locklab_lock_hold_ttl_ratio:p99_rate1m > 0.75
+            job_lock:locklab_lock_hold_ttl_ratio:p99_bound_rate1m
+              and on (job, lock) job_lock:locklab_lock_hold_ttl_ratio:p99_rate1m > 0.75
               and on (job, lock) sum without (instance) (increase(locklab_lock_hold_ttl_ratio_count[1m])) >= 10
           for: 15s
           keep_firing_for: 1m
           labels:
             severity: warning
           annotations:
-            summary: '{{ $labels.lock }} hold times are close to the TTL'
+            summary: '{{ $labels.lock }} hold times {{ if gt $value 1.0 }}exceed{{ else }}are close to{{ end }} the TTL'
             description: >-
-              The p99 hold time of lock={{ $labels.lock }} was {{ $value | humanizePercentage }} of the TTL in the
-              last minute. At 100%, another request can acquire the lock during the work.
+              The p99 hold time of lock={{ $labels.lock }} was above {{ if gt $value 1.0 }}100%{{ else }}75%{{ end }}
+              and at most {{ $value | humanizePercentage }} of the TTL in the last minute.
+              {{ if gt $value 1.0 }}Leases already expire before their release{{ else }}At 100%, another request can
+              acquire the lock during the work{{ end }}.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#holdnearttl
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -508,7 +546,8 @@ spec:
         # Uniform work gives a p99 of two or three times the median.
         - alert: HoldTimesUnusual
           expr: |
-            job_lock:locklab_lock_hold_seconds:p99_rate1m > 0.1
+            job_lock:locklab_lock_hold_seconds:p99_bound_rate1m
+              and on (job, lock) job_lock:locklab_lock_hold_seconds:p99_rate1m > 0.1
               and on (job, lock)
                 job_lock:locklab_lock_hold_seconds:p99_rate1m
                 > 10 * job_lock:locklab_lock_hold_seconds:p50_rate1m
@@ -520,8 +559,8 @@ spec:
           annotations:
             summary: '{{ $labels.lock }} hold times have a long tail'
             description: >-
-              The p99 hold time of lock={{ $labels.lock }} was about {{ $value | humanizeDuration }} in the last
-              minute, more than ten times the median.
+              The p99 hold time of lock={{ $labels.lock }} was at most {{ $value | humanizeDuration }} in the last
+              minute, and an estimated ten times the median or more.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#holdtimesunusual
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -554,7 +593,7 @@ spec:
             summary: 'High contention on {{ $labels.lock }}'
             description: >-
               {{ $value | humanizePercentage }} of attempts to acquire lock={{ $labels.lock }} found it held in the
-              last minute. The lock limits throughput.
+              last minute. More clients will not sell more.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#highcontention
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -600,7 +639,8 @@ spec:
 
         - alert: LockWaitHigh
           expr: |
-            job_lock:locklab_lock_wait_seconds:p99_rate1m > 1
+            job_lock:locklab_lock_wait_seconds:p99_bound_rate1m
+              and on (job, lock) job_lock:locklab_lock_wait_seconds:p99_rate1m > 1
               and on (job, lock) sum without (instance, outcome) (increase(locklab_lock_wait_seconds_count[1m])) >= 10
           for: 15s
           keep_firing_for: 1m
@@ -609,8 +649,8 @@ spec:
           annotations:
             summary: 'Long lock waits on {{ $labels.lock }}'
             description: >-
-              The p99 wait for lock={{ $labels.lock }}, granted or not, was about {{ $value | humanizeDuration }} in
-              the last minute.
+              The p99 wait for lock={{ $labels.lock }}, granted or not, was above 1s and at most
+              {{ $value | humanizeDuration }} in the last minute.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#lockwaithigh
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -678,6 +718,31 @@ spec:
               }[1m])
             )
             / (job:http_server_request_duration_seconds_count:rate1m > 0)
+        - record: instance:locklab_scheduler_wait_seconds_count:increase1m
+          expr: sum without (gate) (increase(locklab_scheduler_wait_seconds_count[1m]))
+        - record: instance:locklab_scheduler_wait_seconds:mean_rate1m
+          expr: |
+            sum without (gate) (increase(locklab_scheduler_wait_seconds_sum[1m]))
+            / (instance:locklab_scheduler_wait_seconds_count:increase1m > 0)
+
+        # A busy instance with 64 clients waits for a few milliseconds. The minimum count excludes a small burst
+        # that meets a stall of the machine.
+        # To reproduce: wrk -c5000 -d30s "http://locklab.locklab.svc:8080/purchase?lock=atomic"
+        - alert: LocklabSaturated
+          expr: |
+            instance:locklab_scheduler_wait_seconds:mean_rate1m > 0.02
+              and instance:locklab_scheduler_wait_seconds_count:increase1m >= 500
+          for: 15s
+          keep_firing_for: 1m
+          labels:
+            severity: warning
+          annotations:
+            summary: '{{ $labels.instance }} has more work than CPU'
+            description: >-
+              New purchases and retries waited {{ $value | humanizeDuration }} on average for their turn on
+              {{ $labels.instance }} in the last minute. That delay is Locklab's, and not the lock's.
+            runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#locklabsaturated
+            dashboard: http://grafana.monitoring.svc/d/locklab-overview
 
         # To reproduce: curl "http://locklab.locklab.svc:8080/purchase?fault=crash@after-acquire&product=p[1-20]"
         - alert: HttpErrors
@@ -692,7 +757,7 @@ spec:
             summary: 'HTTP error rate above 1%'
             description: >-
               {{ $value | humanizePercentage }} of requests to {{ $labels.job }} got a 5xx in the last minute. Losing
-              a race returns 200, so these are real failures.
+              a race returns 200, so these requests failed or were shed.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#httperrors
             dashboard: http://grafana.monitoring.svc/d/locklab-overview
         - alert: HttpErrors
@@ -707,7 +772,7 @@ spec:
             summary: 'HTTP error rate above 5%'
             description: >-
               {{ $value | humanizePercentage }} of requests to {{ $labels.job }} got a 5xx in the last minute. Losing
-              a race returns 200, so these are real failures.
+              a race returns 200, so these requests failed or were shed.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#httperrors
             dashboard: http://grafana.monitoring.svc/d/locklab-overview
 

@@ -5,7 +5,10 @@ use std::{
     fs,
 };
 
+use locklab_locks::wait::RetryPolicy;
+use locklab_shop::strategy::{Strategy, table::STRATEGIES};
 use serde_json::Value;
+use strum::VariantArray;
 
 use crate::support::{
     cpu_budget::{Share, reserve},
@@ -154,6 +157,57 @@ fn the_runbook_has_a_section_for_every_alert() {
     let alerts = alerts();
     let names: BTreeSet<&str> = alerts.keys().map(|(name, _)| name.as_str()).collect();
     assert_eq!(sections, names.into_iter().collect::<Vec<_>>());
+}
+
+/// The strategies and the retry policies that a text names in code style.
+fn named_in(text: &str) -> (Vec<&'static Strategy>, Vec<&'static str>) {
+    let code = text.split('`').skip(1).step_by(2);
+    let code: Vec<&str> = code.filter_map(|it| it.rsplit('=').next()).collect();
+    let policies = RetryPolicy::VARIANTS.iter().map(|it| it.name());
+    (
+        STRATEGIES.iter().filter(|it| code.contains(&it.name)).collect(),
+        policies.filter(|it| code.contains(it)).collect(),
+    )
+}
+
+/// An alert with the label `lock` can fire under any strategy and retry policy. So it may recommend
+/// one only in a table of its runbook, whose first cell says when.
+#[test]
+fn no_alert_recommends_what_is_already_in_use() {
+    let runbook = read("docs/alerts.md");
+    let section = |name: &str| {
+        let (_, section) = runbook.split_once(&format!("\n### {name}\n")).unwrap();
+        section.split("\n#").next().unwrap()
+    };
+    for ((name, severity), rule) in alerts() {
+        let description = text(&rule["annotations"]["description"]);
+        if !description.contains("$labels.lock") || severity == "info" {
+            continue;
+        }
+        let description = description.replace("={{", "");
+        assert!(!description.contains("lock=") && !description.contains("retry="), "{name}");
+        for line in section(&name).lines() {
+            let cells: Vec<&str> = line.split(" | ").collect();
+            let (strategies, policies) = named_in(cells[cells.len() - 1]);
+            let is_row = line.starts_with('|');
+            assert!(is_row || strategies.len() + policies.len() == 0, "{name}: {line}");
+            let (used, used_policies) = named_in(cells[0]);
+            assert!(policies.iter().all(|it| !used_policies.contains(it)), "{name}: {line}");
+            for advised in strategies {
+                let is_news = |it: &&Strategy| {
+                    it.id != advised.id
+                        && !(it.renews_leases && advised.renews_leases)
+                        && !(it.has_fencing_token() && advised.has_fencing_token())
+                };
+                assert!(!used.is_empty() && used.iter().all(is_news), "{name}: {line}");
+            }
+        }
+    }
+    let rows = section("TtlViolations").lines().filter_map(|line| line.split_once(" | "));
+    let covered = rows.flat_map(|(strategies, _)| named_in(strategies).0).map(|it| it.name);
+    let has_lease = |it: &&Strategy| (it.has_lock() || it.renews_leases) && it.name != "mutex";
+    let expected = STRATEGIES.iter().filter(has_lease).map(|it| it.name);
+    assert_eq!(BTreeSet::from_iter(covered), BTreeSet::from_iter(expected));
 }
 
 #[test]
