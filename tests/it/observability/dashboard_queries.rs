@@ -6,7 +6,7 @@ use locklab_shop::{metrics::exporter, strategy::table::STRATEGIES};
 use serde_json::Value;
 
 use crate::support::{
-    dashboards::{Dashboard, list, metric_of, parse, selectors, text},
+    dashboards::{Dashboard, Query, list, metric_of, parse, selectors, text},
     promql::known_series,
     repository::read,
 };
@@ -155,5 +155,69 @@ fn rejected_requests_are_excluded_from_latency() {
     for expr in expressions {
         let decided = ["(k6_purchase_latency_", "http_response_status_code=\"200\""];
         assert!(decided.iter().any(|it| expr.contains(it)), "{expr}");
+    }
+}
+
+/// With the color mode `thresholds`, which is the default, Grafana merges the values of a state
+/// timeline into threshold ranges, and ignores its value mappings.
+#[test]
+fn state_timelines_keep_their_value_mappings() {
+    let dashboards = Dashboard::all();
+    let panels = dashboards.iter().flat_map(Dashboard::panels);
+    let timelines: Vec<_> = panels.filter(|it| it["type"] == "state-timeline").collect();
+    assert!(!timelines.is_empty());
+    for panel in timelines {
+        let defaults = &panel["fieldConfig"]["defaults"];
+        assert_eq!(defaults["color"]["mode"], "fixed", "{}", panel["title"]);
+        assert!(!list(&defaults["mappings"]).is_empty(), "{}", panel["title"]);
+    }
+}
+
+/// Beside its bar, a name gets only a part of the panel's width, and is cut off.
+#[test]
+fn bars_have_their_names_on_top_or_in_a_wide_panel() {
+    for dashboard in Dashboard::all() {
+        for panel in dashboard.panels().into_iter().filter(|it| it["type"] == "bargauge") {
+            let is_wide = panel["gridPos"]["w"].as_u64() >= Some(12);
+            assert!(is_wide || panel["options"]["namePlacement"] == "top", "{}", panel["title"]);
+        }
+    }
+}
+
+#[test]
+fn quantiles_of_histograms_are_called_estimates() {
+    for dashboard in Dashboard::all() {
+        for panel in dashboard.panels() {
+            let is_quantile = |it: &&Value| text(it, "expr").contains("histogram_quantile");
+            for target in list(&panel["targets"]).iter().filter(is_quantile) {
+                let columns = list(&panel["transformations"]).iter();
+                let column = format!("Value #{}", text(target, "refId"));
+                let mut names =
+                    columns.filter_map(|it| it["options"]["renameByName"][&column].as_str());
+                let label = names.next().unwrap_or(text(panel, "title"));
+                assert!(label.contains("(est.)"), "{}: {label}", dashboard.file);
+            }
+        }
+    }
+}
+
+/// A run with a mistake must not look like a plain strategy that oversold, and the demo must not
+/// leave a tile empty.
+#[test]
+fn the_k6_dashboard_shows_mistakes_and_the_demo() {
+    let dashboards = Dashboard::all();
+    let run = dashboards.iter().find(|it| it.json["uid"] == "locklab-k6").unwrap();
+    let demo = read("load-tests/demo.js");
+    let built_in = ["checks", "dropped_iterations", "http_req", "iterations", "vus"];
+    for Query { at, expr, .. } in run.queries() {
+        if at.contains(": Runs (") {
+            assert!(expr.contains("by (testid, lock, mistake)"), "{at}");
+            continue;
+        }
+        for metric in metrics(&expr).iter().filter_map(|it| it.strip_prefix("k6_")) {
+            let (name, _) = metric.rsplit_once('_').unwrap_or_default();
+            let is_built_in = built_in.iter().any(|it| metric.starts_with(it));
+            assert!(is_built_in || demo.contains(&format!("('{name}'")), "{at}: {metric}");
+        }
     }
 }
