@@ -14,9 +14,10 @@ import { factsOf, statistic, thresholdsOf } from './lib/facts.js';
 import { registerOptions } from './lib/load-flags.js';
 import { allOf, openLoadThresholds, reportOnly, series } from './lib/metrics.js';
 import { runOptions } from './lib/run.js';
+import { countSchedulerWait, readScheduler, schedulerFacts, schedulerNotes } from './lib/scheduler.js';
 import { isLockBound, summaryOfOne } from './lib/summary.js';
 import { cellOf } from './lib/text.js';
-import { salesOf } from './lib/verdicts.js';
+import { salesUnderLoadOf } from './lib/verdicts.js';
 
 const MAX_RATE = wholeNumber('MAX_RATE', 5000, 2, 1e5);
 const DURATION_S = seconds('DURATION', '2m');
@@ -64,10 +65,10 @@ export const options = {
 registerOptions(options);
 
 export function setup() {
-  return SHOP.open();
+  return { products: SHOP.open(), scheduler: readScheduler() };
 }
 
-export default guarded(function buy(products) {
+export default guarded(function buy({ products }) {
   const rate = MAX_RATE * Math.min(1, elapsed() / DURATION_S);
   countRate(rate);
   const { outcome, latency_ms: latency } = SHOP.buy(ORDER, products);
@@ -77,7 +78,8 @@ export default guarded(function buy(products) {
   }
 });
 
-export function teardown(products) {
+export function teardown({ products, scheduler }) {
+  countSchedulerWait(scheduler);
   SHOP.close(ORDER, products);
 }
 
@@ -92,23 +94,26 @@ export function handleSummary(data) {
   const broke = judged.length > 0 ? why.length > 0 : null;
   const { decided, outcomes } = factsOf(data.metrics);
   const saturated = why.includes('dropped_iterations') || why.includes('slow_purchases');
+  const scheduler = schedulerFacts(data.metrics);
   const lockBound = (saturated && isLockBound(data.metrics)) || outcomes.busy > decided / 10;
+  const limits = [...(lockBound ? [`the \`${LOCK}\` lock`] : []), ...(scheduler.locklab_bound ? ['Locklab\'s CPU'] : [])];
   const peak = `${cellOf(rate)} purchases/s (${cellOf(offered)}/s offered)` +
-    `${lockBound ? `, limited by the \`${LOCK}\` lock` : ''}`;
+    `${limits.length > 0 ? `, limited by ${limits.join(' and by ')}` : ''}`;
   return summaryOfOne(data, {
     experiment: `breakpoint-test: up to ${MAX_RATE} purchases/s within ${DURATION_S} s, ` +
       `${SHOP.about}`,
     lock: LOCK,
-    facts: { broke, broke_by: why, reached_rate: rate, offered_rate: offered, lock_bound: lockBound },
+    facts: { broke, broke_by: why, reached_rate: rate, offered_rate: offered, lock_bound: lockBound, ...scheduler },
     more: [
       [],
       ['peak throughput', `${cellOf(rate)}/s`, `purchases that got the lock, in the best ${WINDOW_S} s`],
       ['offered rate', `${cellOf(offered)}/s`, 'at the end'],
     ],
-    passed: () => `no break, and a peak of ${peak}; ${salesOf(data.metrics)}`,
+    passed: () => `no break, and a peak of ${peak}; ${salesUnderLoadOf(data.metrics)}`,
     failed: (reasons) => (broke ? `broke at ${peak}: ${reasons}` : reasons),
     notes: [
       ...(broke ? ['This test is expected to end with a break. k6 checks every 2 s, so it may have begun earlier.'] : []),
+      ...schedulerNotes(data.metrics),
       ...busyNotes(data),
       ...SHOP.notes,
     ],

@@ -20,7 +20,7 @@ import { runOptions } from './lib/run.js';
 import { requireStrategy } from './lib/strategies.js';
 import { summaryOfOne } from './lib/summary.js';
 import { counted, ms } from './lib/text.js';
-import { salesOf } from './lib/verdicts.js';
+import { salesUnderLoadOf } from './lib/verdicts.js';
 
 const LOCK = text('LOCK', 'safe');
 const STEP = text('STEP', 'after-acquire');
@@ -113,7 +113,7 @@ export function handleSummary(data) {
     lock: LOCK,
     facts: { step: STEP, crashes: CRASHES, recoveries: recovered, recovery_ms_max: slowest },
     passed: () => `recovered from ${counted(CRASHES, 'crash', 'crashes')}, the slowest in ` +
-      `${ms(slowest, ' ms') ?? 'n/a'}; ${salesOf(data.metrics)}${unblocked}`,
+      `${ms(slowest, ' ms') ?? 'n/a'}; ${salesUnderLoadOf(data.metrics)}${unblocked}`,
     more: [
       [],
       ['recoveries', recovered, `of ${counted(CRASHES, 'crash', 'crashes')}`],

@@ -8,7 +8,7 @@ import { Counter } from 'k6/metrics';
 import { makeOrder, purchase, readLedgers, reset } from './lib/client.js';
 import { milliseconds, oneOf, text, wholeNumber } from './lib/config.js';
 import { guarded } from './lib/errors.js';
-import { statistic } from './lib/facts.js';
+import { factsOf, statistic } from './lib/facts.js';
 import { registerOptions } from './lib/load-flags.js';
 import {
   allOf, countLedger, countPurchase, ledgerThresholds, reportOnly,
@@ -19,7 +19,6 @@ import { startFor, waitFor } from './lib/start.js';
 import { requireStrategy } from './lib/strategies.js';
 import { summaryOfOne } from './lib/summary.js';
 import { counted } from './lib/text.js';
-import { salesOf } from './lib/verdicts.js';
 
 const LOCK = text('LOCK', 'safe');
 const ORDER = oneOf('ORDER', ['sorted', 'given'], 'sorted');
@@ -101,11 +100,12 @@ export function teardown({ product }) {
 
 export function handleSummary(data) {
   const deadlocked = statistic(data.metrics, 'deadlocks', {}, 'count');
+  const { purchases, outcomes } = factsOf(data.metrics);
   return summaryOfOne(data, {
     experiment: `deadlock-test: ${counted(PAIRS, 'pair')} of carts, order=${ORDER}, TTL ${TTL_MS} ms`,
     lock: LOCK,
     facts: { order: ORDER, deadlocks: deadlocked },
     more: [['deadlocks', deadlocked, 'carts that waited for a lease to expire']],
-    passed: () => `no deadlock; ${salesOf(data.metrics)}`,
+    passed: () => `no deadlock; ${outcomes.sold} of ${counted(purchases, 'cart')} sold, none oversold`,
   });
 }

@@ -7,6 +7,7 @@
 import { check, sleep } from 'k6';
 import exec from 'k6/execution';
 import http from 'k6/http';
+import { Counter, Trend } from 'k6/metrics';
 
 const BASE_URL = (__ENV.BASE_URL || 'http://127.0.0.1:8080').replace(/\/+$/, '');
 const SHOWN_URL = BASE_URL.replace(/[^/]*@/, ''); // without a password
@@ -19,6 +20,7 @@ const PHASES = {
   no_lock: {
     stock: 10,
     query: 'lock=none&delay=200ms',
+    oversells: true,
     watch: 'No lock: all buyers read the same stock. Watch Units oversold.',
   },
   contention: {
@@ -39,6 +41,7 @@ const PHASES = {
   expiry: {
     stock: 10,
     query: 'lock=safe&delay=250ms&ttl=75ms&retry=notify',
+    oversells: true,
     watch: 'The work outlasts the TTL, so the safe lock oversells. Watch TTL violations.',
   },
   fencing: {
@@ -49,7 +52,22 @@ const PHASES = {
 };
 const NAMES = Object.keys(PHASES);
 
+// The demo counts only its own responses, so other people can use the server meanwhile. Grafana's k6
+// dashboard reads these names.
+const purchases = new Counter('purchases');
+const retries = new Counter('purchase_retries');
+const ttlViolations = new Counter('ttl_violations');
+const latency = new Trend('purchase_latency', true);
+const lockWait = new Trend('lock_wait', true);
+const sold = new Counter('units_sold');
+const oversold = new Counter('units_oversold');
+const lostUpdates = new Counter('lost_updates');
+// A threshold cannot compare two phases, so fixed retries count as positive, and jittered ones as negative.
+const retriesSaved = new Trend('retries_saved_by_jitter');
+const SIGNS = { fixed: 1, jitter: -1 };
+
 export const options = {
+  tags: { testid: `demo-${Date.now().toString(36)}` },
   scenarios: Object.fromEntries(NAMES.map((name, index) => [
     name, { executor: 'constant-vus', vus: 8, startTime: `${10 * index}s`, duration: '9s' },
   ])),
@@ -57,6 +75,12 @@ export const options = {
     checks: ['rate==1'],
     // A purchase that loses the race still returns 200.
     http_req_failed: ['rate==0'],
+    'purchases{scenario:contention,outcome:busy}': ['count>0'],
+    'purchase_retries{scenario:fixed_retries}': ['count>0'],
+    'purchase_retries{scenario:jittered_retries}': ['count>0'],
+    retries_saved_by_jitter: ['avg>0'],
+    'ttl_violations{scenario:expiry}': ['count>0'],
+    'purchases{scenario:fencing,outcome:fenced}': ['count>0'],
   },
 };
 
@@ -74,35 +98,28 @@ function request(method, path) {
   return response;
 }
 
-/** @returns {Record<string, number>} The server's own counters, which the charts are drawn from. */
-function readCounters() {
-  // With for=page, this read does not reset the peaks that Prometheus scrapes.
-  const lines = request('GET', '/metrics?for=page').body.split('\n');
-  const sum = (name, ...labels) => lines
-    .filter((line) => line.startsWith(`${name}{`) && labels.every((label) => line.includes(label)))
-    .reduce((total, line) => total + Number(line.split(' ').pop()), 0);
-  return {
-    busy: sum('locklab_purchases_total', 'lock="safe"', 'outcome="busy"'),
-    fixedRetries: sum('locklab_lock_acquisition_retries_sum', 'lock="safe"', 'retry="fixed"'),
-    jitteredRetries: sum('locklab_lock_acquisition_retries_sum', 'lock="safe"', 'retry="jitter"'),
-    ttlViolations: sum('locklab_lock_ttl_violations_total', 'lock="safe"'),
-    staleWrites: sum('locklab_fencing_rejections_total', 'lock="fenced"'),
-  };
+/**
+ * @param {string} phase
+ * @returns {{lock: string, retry: string}}
+ */
+function tagsOf(phase) {
+  const parameter = (name) => new RegExp(`\\b${name}=(\\w+)`).exec(PHASES[phase].query)?.[1] ?? 'none';
+  return { lock: parameter('lock'), retry: parameter('retry') };
 }
 
-/** @typedef {{run: string, before: Record<string, number>}} SetupData */
+/** @typedef {{run: string}} SetupData */
 
 /** @returns {SetupData} */
 export function setup() {
   if (exec.test.options.scenarios.default) {
     exec.test.abort('Omit --vus, --duration, --iterations and --stage: this script has its own scenarios');
   }
-  const run = `demo-${Date.now().toString(36)}`;
+  const run = `demo-${Math.random().toString(36).slice(2, 10)}`;
   for (const name of NAMES) {
     request('POST', `/reset?product=${run}-${name}&stock=${PHASES[name].stock}&lock=safe&keep=1d`);
   }
   console.log(`Open ${LINK_URL}/live, or the overview in Grafana.`);
-  return { run, before: readCounters() };
+  return { run };
 }
 
 /** @param {SetupData} data */
@@ -112,35 +129,26 @@ export default function purchase({ run }) {
   // All VUs buy on the full second, so that their purchases collide.
   sleep(1 - (Date.now() % 1000) / 1000);
   const response = http.post(`${BASE_URL}/purchase?product=${run}-${name}&${PHASES[name].query}`);
-  check(response, { 'every purchase completed': ({ status }) => status === 200 });
+  if (!check(response, { 'every purchase completed': ({ status }) => status === 200 })) return;
+  const reply = response.json();
+  const tags = tagsOf(name);
+  purchases.add(1, { ...tags, outcome: reply.outcome });
+  retries.add(reply.retries, tags);
+  ttlViolations.add(Number(reply.ttl_violated), tags);
+  latency.add(response.timings.duration, tags);
+  lockWait.add(reply.wait_ms, tags);
+  if (tags.retry in SIGNS) retriesSaved.add(SIGNS[tags.retry] * reply.retries);
 }
 
 /** @param {SetupData} data */
-export function teardown({ run, before }) {
-  const after = readCounters();
-  const increase = (counter) => after[counter] - before[counter];
-  const audit = (name) => request('GET', `/audit/${run}-${name}?lock=safe`).json();
-
-  check(audit('no_lock'), { 'no lock: oversold': ({ oversold }) => oversold > 0 });
-  check(audit('contention'), {
-    'safe: buyers met a held lock': () => increase('busy') > 0,
-    'safe: no oversell': ({ ok, sold }) => ok && sold > 0,
-  });
-  check(audit('fixed_retries'), {
-    'fixed retries: buyers retried': () => increase('fixedRetries') > 0,
-    'fixed retries: no oversell': ({ ok, sold }) => ok && sold > 0,
-  });
-  check(audit('jittered_retries'), {
-    'jitter: buyers retried': () => increase('jitteredRetries') > 0,
-    'jitter: fewer retries than fixed': () => increase('jitteredRetries') < increase('fixedRetries'),
-    'jitter: no oversell': ({ ok, sold }) => ok && sold > 0,
-  });
-  check(audit('expiry'), {
-    'work beyond the TTL: locks expired': () => increase('ttlViolations') > 0,
-    'work beyond the TTL: oversold': ({ oversold }) => oversold > 0,
-  });
-  check(audit('fencing'), {
-    'fenced: stale writes were rejected': () => increase('staleWrites') > 0,
-    'fenced: no oversell': ({ ok, sold }) => ok && sold > 0,
-  });
+export function teardown({ run }) {
+  for (const name of NAMES) {
+    const audit = request('GET', `/audit/${run}-${name}?lock=safe`).json();
+    sold.add(audit.sold, tagsOf(name));
+    oversold.add(audit.oversold, tagsOf(name));
+    lostUpdates.add(audit.lost_updates, tagsOf(name));
+    check(audit, PHASES[name].oversells
+      ? { [`${name}: oversold`]: () => audit.oversold > 0 }
+      : { [`${name}: no oversell`]: () => audit.ok && audit.sold > 0 });
+  }
 }

@@ -21,7 +21,7 @@ import { runOptions } from './lib/run.js';
 import { requireStrategy } from './lib/strategies.js';
 import { summaryOfOne } from './lib/summary.js';
 import { counted } from './lib/text.js';
-import { salesOf } from './lib/verdicts.js';
+import { salesUnderLoadOf } from './lib/verdicts.js';
 
 const LOCK = text('LOCK', 'safe');
 const VUS = wholeNumber('VUS', 5, 1, 10000);
@@ -120,7 +120,7 @@ export function handleSummary(data) {
     lock: LOCK,
     product: data.setup_data?.product,
     facts,
-    passed: () => `no confirmed sale was lost in the failover; ${salesOf(data.metrics)}`,
+    passed: () => `no confirmed sale was lost in the failover; ${salesUnderLoadOf(data.metrics)}`,
     failed: (reasons) => (
       isLost ? `the store lost the product and ${counted(facts.sales_gone, 'confirmed sale')}` : reasons
     ),

@@ -11,9 +11,10 @@ import { factsOf, statistic } from './lib/facts.js';
 import { flagLoad, loadText, registerOptions } from './lib/load-flags.js';
 import { allOf, openLoadThresholds, reportOnly } from './lib/metrics.js';
 import { runOptions } from './lib/run.js';
+import { countSchedulerWait, readScheduler, saturationOf, schedulerFacts, schedulerNotes } from './lib/scheduler.js';
 import { summaryOfOne } from './lib/summary.js';
 import { cellOf, ms } from './lib/text.js';
-import { salesOf } from './lib/verdicts.js';
+import { salesUnderLoadOf } from './lib/verdicts.js';
 
 const RATE = wholeNumber('RATE', 500, 1, 1e5);
 const DURATION_S = seconds('DURATION', '30s');
@@ -62,17 +63,18 @@ let plannedS;
 
 export function setup() {
   closedLoop();
-  return SHOP.open();
+  return { products: SHOP.open(), scheduler: readScheduler() };
 }
 
-export default guarded(function buy(products) {
+export default guarded(function buy({ products }) {
   SHOP.buy(ORDER, products);
   const time = elapsed();
   plannedS ??= plannedSeconds();
   if (time > plannedS) lateResponse.add(time);
 });
 
-export function teardown(products) {
+export function teardown({ products, scheduler }) {
+  countSchedulerWait(scheduler);
   SHOP.close(ORDER, products);
 }
 
@@ -83,7 +85,8 @@ export function handleSummary(data) {
   const perSecond = (count) => Math.round(10 * count / loadS) / 10;
   const [rate, soldRate] = [decided, outcomes.sold].map(perSecond);
   const percentiles = ['p50', 'p95', 'p99'].map((it) => `${it} ${cellOf(latency && ms(latency[it], ' ms'))}`);
-  const reached = `${rate} purchases/s${soldRate < rate ? ` (${soldRate}/s sold)` : ''}, ${percentiles.join(', ')}`;
+  const reached = `${rate} purchases/s${soldRate < rate ? ` (${soldRate}/s sold)` : ''}, ${percentiles.join(', ')}` +
+    saturationOf(data.metrics);
   const load = closedLoop();
   const offered = load ? `${loadText(load)} in a closed loop` : `${RATE} purchases/s for ${DURATION_S} s`;
   const loopNotes = load ? ['A closed loop slows down with the server, which hides tail latency. ' +
@@ -94,10 +97,10 @@ export function handleSummary(data) {
   return summaryOfOne(data, {
     experiment: `high-load-test: ${offered}, ${SHOP.about}`,
     lock: LOCK,
-    facts: { reached_rate: rate, sold_rate: soldRate },
+    facts: { reached_rate: rate, sold_rate: soldRate, ...schedulerFacts(data.metrics) },
     more: [[], ['throughput', `${rate}/s`, `${load ? '' : `of ${RATE}/s offered; `}${soldRate}/s sold`]],
-    passed: () => `${reached}; ${salesOf(data.metrics)}`,
+    passed: () => `${reached}; ${salesUnderLoadOf(data.metrics)}`,
     failed: (reasons) => `${reasons}; reached ${reached}`,
-    notes: [...loopNotes, ...busyNotes(data), ...SHOP.notes],
+    notes: [...schedulerNotes(data.metrics), ...loopNotes, ...busyNotes(data), ...SHOP.notes],
   });
 }

@@ -53,6 +53,7 @@ configMapGenerator:
       - lib/run.js
       - lib/sale-rule.js
       - lib/sales-count.js
+      - lib/scheduler.js
       - lib/start.js
       - lib/strategies.js
       - lib/summary.js

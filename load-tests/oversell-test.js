@@ -6,7 +6,7 @@ import { milliseconds, oneOf, serverDuration, text, wholeNumber } from './lib/co
 import { guarded } from './lib/errors.js';
 import { registerOptions } from './lib/load-flags.js';
 import { allOf, countPurchase, everyVu, reportOnly } from './lib/metrics.js';
-import { MISTAKES, chosenMistake, countRecordedOverlaps, countRejectedWrites, requireMistake } from './lib/mistakes.js';
+import { MISTAKES, chosenMistake, countMistakes, countRecordedOverlaps, requireMistake } from './lib/mistakes.js';
 import { POLICIES } from './lib/policies.js';
 import { closeProducts, openProducts, ownStock, productThresholds, requireCommonProduct } from './lib/products.js';
 import { CLIENTS_MAX, joinRace, raceLoad, raceStart, requireRaceLoad } from './lib/race-load.js';
@@ -65,7 +65,7 @@ export default guarded(function buy({ product, load, startAt }) {
   joinRace(load, startAt, (clients) => {
     const receipts = purchaseConcurrently(ORDER, product, clients);
     receipts.forEach((receipt) => countPurchase(ORDER, receipt));
-    if (MISTAKE) countRejectedWrites(receipts, MISTAKE);
+    if (MISTAKE) countMistakes(receipts, MISTAKE);
   });
 });
 

@@ -25,6 +25,7 @@ import { uniqueProduct } from './lib/products.js';
 import { runOptions } from './lib/run.js';
 import { requireStrategy } from './lib/strategies.js';
 import { summaryOfMany } from './lib/summary.js';
+import { cellOf, counted } from './lib/text.js';
 import { winnerOf } from './lib/winner.js';
 
 const LOCK = text('LOCK', 'safe');
@@ -37,6 +38,7 @@ const BASE_MS = milliseconds('BASE', '20ms');
 const CAP_MS = milliseconds('CAP', '400ms');
 const STOCK = wholeNumber('STOCK', 1e6, 1, 1e9);
 const HERD = herdOf(RATE);
+const IDEAL_FAIRNESS = 3 * (HERD - 1) / (2 * (2 * HERD - 1));
 
 /** In milliseconds, and in square ones: together they give Jain's index. */
 const waitSum = new Counter('wait_sum');
@@ -99,8 +101,24 @@ function fairnessOf(metrics, retry, { decided }) {
   return retry !== 'none' && squares > 0 ? sum * sum / (decided * squares) : null;
 }
 
+/** Compares only the policies that served the most purchases: giving up saves retries, too. */
+function passed(rows) {
+  const served = ({ outcomes, purchases }) => (outcomes.sold + outcomes.sold_out) / purchases;
+  const most = Math.max(...rows.map(served));
+  const candidates = rows.filter((row) => served(row) === most);
+  const best = (cost) => candidates.reduce((one, other) => (cost(other) < cost(one) ? other : one));
+  const cheapest = best((row) => row.retries);
+  if (candidates.length === 1) {
+    return `\`${cheapest.retry}\` served ${rows.length > 1 ? 'the most purchases, ' : ''}${cellOf(100 * most)}%, ` +
+      `with ${counted(cheapest.retries, 'retry', 'retries')}; none oversold`;
+  }
+  const fairest = best(({ fairness }) => (fairness === null ? Infinity : Math.abs(fairness - IDEAL_FAIRNESS)));
+  const fairness = fairest.fairness === null ? '' : `, and \`${fairest.retry}\` was the fairest (${cellOf(fairest.fairness)})`;
+  return `of the policies that served ${cellOf(100 * most)}% of purchases, \`${cheapest.retry}\` needed the fewest ` +
+    `retries (${cheapest.retries})${fairness}; none oversold`;
+}
+
 export function handleSummary(data) {
-  const ideal = 3 * (HERD - 1) / (2 * (2 * HERD - 1));
   return summaryOfMany(data, {
     experiment: `retry-comparison-test: ${RATE} purchases/s in bursts of ${HERD} for ` +
       `${DURATION_S} s each, lock=${LOCK}, work ${DELAY_MS} ms`,
@@ -111,6 +129,7 @@ export function handleSummary(data) {
       success_ratio: facts.purchases > 0 ? facts.outcomes.sold / facts.purchases : null,
       fairness: fairnessOf(data.metrics, retry, facts),
     }),
+    passed,
     winner: (rows) => winnerOf(rows, 'retry', (row) => row.success_ratio),
     columns: [
       column.purchases, column.sold, column.soldOut, column.busy, column.other,
@@ -119,7 +138,7 @@ export function handleSummary(data) {
     ],
     notes: [
       'Fairness is Jain\'s index over all wait times:',
-      `${ideal.toFixed(2)} if each burst is served back to back.`,
+      `${IDEAL_FAIRNESS.toFixed(2)} if each burst is served back to back.`,
     ],
   });
 }

@@ -14,7 +14,7 @@ import { uniqueProduct } from './lib/products.js';
 import { runOptions } from './lib/run.js';
 import { chosenLocks, requireStrategies, skippedOf } from './lib/strategies.js';
 import { summaryOfMany } from './lib/summary.js';
-import { salesOf } from './lib/verdicts.js';
+import { counted } from './lib/text.js';
 
 const LOCKS = chosenLocks();
 const STOCK = wholeNumber('STOCK', 1, 0, 1e9);
@@ -69,7 +69,13 @@ export function handleSummary(data) {
     tag: 'lock',
     values: LOCKS,
     row: (_, lock) => strategies.find(({ name }) => name === lock),
-    passed: () => salesOf(data.metrics) + skippedOf(strategies),
+    passed: (rows) => `${counted(rows.filter((row) => row.outcomes.sold > 0).length, 'strategy', 'strategies')} ` +
+      `sold one unit each, none oversold${skippedOf(strategies)}`,
+    failed: (reasons, rows) => {
+      const tried = rows.filter((row) => row.purchases > 0);
+      const unsold = tried.filter((row) => row.outcomes.sold === 0).length;
+      return unsold > 0 ? `${unsold} of ${counted(tried.length, 'strategy', 'strategies')} sold nothing; ${reasons}` : reasons;
+    },
     columns: [column.purchases, column.sold, column.other, column.latencies[0], column.audit],
     notes: strategies.filter(({ available }) => !available).map(({ name, reason }) => (
       `${name} was skipped (not available): ${reason}`

@@ -15,7 +15,7 @@ import { allOf, openLoadThresholds, reportOnly } from './lib/metrics.js';
 import { requireOneMachine } from './lib/products.js';
 import { runOptions } from './lib/run.js';
 import { summaryOfOne } from './lib/summary.js';
-import { salesOf } from './lib/verdicts.js';
+import { salesUnderLoadOf } from './lib/verdicts.js';
 
 const RATE = wholeNumber('RATE', 100, 1, 1e5);
 const DURATION_S = seconds('DURATION', '10m');
@@ -122,7 +122,7 @@ export function handleSummary(data) {
     experiment: `soak-test: ${RATE} purchases/s for ${DURATION_S} s, ${SHOP.about}`,
     lock: LOCK,
     facts,
-    passed: () => `memory and open files stayed within their limits; ${salesOf(data.metrics)}`,
+    passed: () => `memory and open files stayed within their limits; ${salesUnderLoadOf(data.metrics)}`,
     more: [
       [],
       ['memory', mb(facts.memory_bytes), 'server RSS at the end'],

@@ -8,8 +8,9 @@ import { guarded } from './lib/errors.js';
 import { registerOptions } from './lib/load-flags.js';
 import { allOf, openLoadThresholds, reportOnly, series } from './lib/metrics.js';
 import { runOptions } from './lib/run.js';
+import { countSchedulerWait, readScheduler, saturationOf, schedulerFacts, schedulerNotes } from './lib/scheduler.js';
 import { summaryOfMany } from './lib/summary.js';
-import { salesOf } from './lib/verdicts.js';
+import { salesUnderLoadOf } from './lib/verdicts.js';
 
 const RATE = wholeNumber('RATE', 50, 1, 1e5);
 const SPIKE_RATE = wholeNumber('SPIKE_RATE', 500, 1, 1e5);
@@ -66,16 +67,17 @@ export const options = {
 registerOptions(options);
 
 export function setup() {
-  return SHOP.open();
+  return { products: SHOP.open(), scheduler: readScheduler() };
 }
 
-export default guarded(function buy(products) {
+export default guarded(function buy({ products }) {
   const phase = phaseAt(elapsed());
   countRate(phase === 'spike' ? SPIKE_RATE : RATE);
   SHOP.buy(ORDERS[phase], products);
 });
 
-export function teardown(products) {
+export function teardown({ products, scheduler }) {
+  countSchedulerWait(scheduler);
   SHOP.close(makeArrival(), products);
 }
 
@@ -89,9 +91,12 @@ export function handleSummary(data) {
       column.purchases, column.sold, column.busy, ['shed', (row) => row.outcomes.shed],
       column.other, column.contention, column.retries, ...column.latencies,
     ],
-    notes: SHOP.notes,
+    facts: schedulerFacts(data.metrics),
+    notes: [...schedulerNotes(data.metrics), ...SHOP.notes],
     lock: LOCK,
-    passed: () => `p95 was under ${P95_MS} ms before and after the spike; ${salesOf(data.metrics)}` +
+    passed: () => `p95 was under ${P95_MS} ms before and after the spike${saturationOf(data.metrics)}; ` +
+      salesUnderLoadOf(data.metrics) +
       `${SPIKE_RATE > RATE ? '' : '; there was no spike, because SPIKE_RATE is not above RATE'}`,
+    failed: (reasons) => reasons + saturationOf(data.metrics),
   });
 }

@@ -19,6 +19,7 @@ import { uniqueProduct } from './lib/products.js';
 import { runOptions } from './lib/run.js';
 import { chosenLocks, promisesExact, requireStrategies, skippedOf } from './lib/strategies.js';
 import { summaryOfMany } from './lib/summary.js';
+import { counted } from './lib/text.js';
 import { NO_OVERLAP } from './lib/verdicts.js';
 import { winnerOf } from './lib/winner.js';
 
@@ -103,7 +104,24 @@ function passed(rows) {
   ));
   const control = rows.find(({ lock, ledger }) => lock === 'none' && ledger?.audits_ok > 0);
   const untested = control ? `; ${NO_OVERLAP}, and this load may test no lock` : '';
-  return `every strategy met its guarantee${expected.join('')}${untested}${skippedOf(rows)}`;
+  const best = winner(rows);
+  const first = best ? `, and \`${best.name}\` ranks first` : '';
+  return `every strategy met its guarantee${first}${expected.join('')}${untested}${skippedOf(rows)}`;
+}
+
+/** Says what each strategy did wrong, in place of the threshold on its guarantee. */
+function failed(reasons, rows) {
+  const damage = ({ sold, oversold, lost_updates: lost, audits_ok: ok }) => {
+    if (oversold > 0) return `oversold ${oversold}`;
+    if (lost > 0) return `lost ${counted(lost, 'update')}`;
+    return (ok === 0 && 'failed its audit') || (sold === 0 && 'sold nothing');
+  };
+  const broken = rows.filter((row) => row.ledger && damage(row.ledger) && (isGuaranteed(row) || row.ledger.sold === 0));
+  const texts = broken.map(({ lock, ledger }) => (
+    `\`${lock}\` ${damage(ledger)}${lock === 'mutex' && ledger.sold > 0 ? ', and is correct only in one server process' : ''}`
+  ));
+  const others = reasons.split('; ').filter((reason) => !reason.startsWith('guarantee not met'));
+  return texts.length > 0 ? [...texts, ...others].join('; ') : reasons;
 }
 
 /** A strategy that was correct only by luck cannot win. `sold_out` is a successful response. */
@@ -123,6 +141,7 @@ export function handleSummary(data) {
     values: LOCKS,
     row: (_, lock) => strategies.find(({ name }) => name === lock),
     passed,
+    failed,
     winner,
     columns: [
       column.purchases, column.sold, column.soldOut, column.busy, column.other, column.oversold,

@@ -94,12 +94,20 @@ export function teardown({ product }) {
   });
 }
 
+/** What kept one strategy's stock correct. */
+function defenceOf({ lock, ttl_violations: violations, outcomes }) {
+  if (violations === 0) return `\`${lock}\` had no TTL violation`;
+  const rejected = outcomes.fenced > 0 ? `, and rejected ${counted(outcomes.fenced, 'stale write')}` : '';
+  return `\`${lock}\` had ${counted(violations, 'TTL violation')}${rejected}`;
+}
+
 export function handleSummary(data) {
   return summaryOfMany(data, {
     experiment: `ttl-violation-test: ${counted(VUS, 'client')}, 1 in stock, work ${DELAY_MS} ms, ` +
       `TTL ${TTL_MS} ms`,
     tag: 'lock',
     values: LOCKS,
+    passed: (rows) => `none oversold; ${rows.map(defenceOf).join('; ')}`,
     columns: [
       column.purchases, column.sold, column.soldOut, ['fenced', (row) => row.outcomes.fenced],
       ['lease lost', (row) => row.outcomes.lost],

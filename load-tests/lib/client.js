@@ -18,6 +18,9 @@ const TRANSIENT = [409, 429];
 /** The server's idle timeout in seconds, unless its `Keep-Alive` header gives another. */
 const KEEP_ALIVE_S = 60;
 
+/** Without it, a read of the metrics would begin new peaks, and Prometheus would miss those before. */
+const METRICS_QUERY = '?for=page';
+
 /** When this VU last used its connection, and the idle time after which it is not trusted. */
 let lastUsedAt;
 let idleMaxMs;
@@ -73,8 +76,17 @@ export function listStrategies() {
  * several servers behind one port, it is the sum.
  */
 export function readMetrics() {
-  // Without the query, this would begin new peaks, and Prometheus would miss those before.
-  const [{ body }] = look('metrics', ['?for=page']);
+  return seriesIn(look('metrics', [METRICS_QUERY])[0].body);
+}
+
+/** The same for a run that can do without them, as behind a proxy that hides the route. */
+export function tryMetrics() {
+  const how = { ...params('metrics'), responseCallback: null };
+  const { status, body } = http.get(`${BASE_URL}/metrics${METRICS_QUERY}`, how);
+  return seriesIn((status === 200 && body) || '');
+}
+
+function seriesIn(body) {
   return (series) => {
     const lines = body.split('\n').filter((it) => it.split(/[ {]/, 1)[0] === series);
     const values = lines.map((line) => Number(line.slice(line.lastIndexOf(' '))));
@@ -116,8 +128,8 @@ function markUsed(response) {
 export function makeOrder(members, tags = {}) {
   // Serialised once, since that would cost the load generator a tenth of its speed.
   const body = JSON.stringify({ product_id: members.items ? undefined : '{product}', ...members });
-  const { lock_strategy: lock, retry = 'none' } = members;
-  return { body, tags: { lock, retry, ...tags } };
+  const { lock_strategy: lock, retry = 'none', mistake } = members;
+  return { body, tags: { lock, retry, ...(mistake ? { mistake } : {}), ...tags } };
 }
 
 /** What makes an order wait: time ends it, and not the number of tries. */

@@ -24,6 +24,9 @@ const STOPPED_BY_FENCING = new Set(['early-release', 'get-then-set']);
 /** Signs that a mistake let purchases overlap. Without one, a correct stock proves nothing. */
 const overlaps = new Counter('mistake_overlaps');
 
+/** Purchases that continued without their lock. */
+const failedOpen = new Counter('purchases_failed_open');
+
 /** @returns {string | undefined} */
 export function chosenMistake() {
   return text('MISTAKE') && oneOf('MISTAKE', Object.keys(MISTAKES));
@@ -42,12 +45,14 @@ export function requireMistake({ name, mistakes }, mistake) {
 }
 
 /**
- * Counts the writes that fencing rejected, if it stops this mistake. Under the others, a rejection is luck.
- * @param {{outcome: string}[]} receipts
+ * Counts what the responses show of a mistake. A rejected write proves a defence only if fencing stops this
+ * mistake. Under the others, it depends on the order of the writes.
+ * @param {{outcome: string, degraded?: string}[]} receipts
  * @param {string} mistake
  */
-export function countRejectedWrites(receipts, mistake) {
+export function countMistakes(receipts, mistake) {
   if (STOPPED_BY_FENCING.has(mistake)) overlaps.add(receipts.filter(({ outcome }) => outcome === 'fenced').length);
+  if (mistake === 'fail-open') failedOpen.add(receipts.filter(({ degraded }) => degraded).length);
 }
 
 /**

@@ -1,12 +1,13 @@
 // The summary of a race: what was raced, and why a run may have proved nothing.
 
 import { LINK_URL, PRODUCT } from './config.js';
-import { factsOf, thresholdsOf } from './facts.js';
+import { factsOf, statistic, thresholdsOf } from './facts.js';
 import { loadText } from './load-flags.js';
 import { MISTAKES } from './mistakes.js';
 import { productNotes } from './products.js';
 import { raceProblem } from './race-load.js';
 import { summaryOfOne } from './summary.js';
+import { counted } from './text.js';
 import { NO_OVERLAP, salesOf, turnedAway } from './verdicts.js';
 
 /**
@@ -47,10 +48,33 @@ function inconclusiveReason(metrics, { load, mistake, retry }) {
     return `${NO_OVERLAP}. Raise DELAY`;
   }
   if (crossed.every(({ metric }) => metric === 'mistake_overlaps')) {
+    const { fenced } = factsOf(metrics).outcomes;
+    if (fenced > 0) {
+      return `none oversold, because the data store rejected ${counted(fenced, 'stale write')}. ` +
+        `In another order of the writes, mistake=${mistake} oversells`;
+    }
     return `the records show no overlap that puts mistake=${mistake} to the test. ` +
       `${retry === MISTAKES[mistake].retry ? 'Raise DELAY or VUS' : 'Omit RETRY'}`;
   }
   return undefined;
+}
+
+/**
+ * The end of a verdict: the mistake, and whatever else may have caused or prevented an oversell.
+ * @param {object} metrics
+ * @param {Race} race
+ * @returns {string}
+ */
+function misuseOf(metrics, { mistake }) {
+  if (!mistake) return '';
+  const { ttl_violations: violations, outcomes } = factsOf(metrics);
+  const facts = [`, with mistake=${mistake}`];
+  if (mistake === 'fail-open' && statistic(metrics, 'purchases_failed_open', {}, 'count') === 0) {
+    facts.push('no purchase continued without the lock');
+  }
+  if (violations > 0) facts.push(counted(violations, 'TTL violation'));
+  if (outcomes.fenced > 0) facts.push(`the data store rejected ${counted(outcomes.fenced, 'stale write')}`);
+  return facts.join('; ');
 }
 
 /**
@@ -79,7 +103,7 @@ export function summaryOfRace(data, race) {
   const conditions = [loadText(load), PRODUCT ? `product ${PRODUCT}` : `${stock} in stock`];
   if (retry !== 'none') conditions.push(`retry=${retry}`);
   if (mistake) conditions.push(`mistake=${mistake}`);
-  const misuse = mistake ? `, with mistake=${mistake}` : '';
+  const misuse = misuseOf(data.metrics, race);
   return summaryOfOne(data, {
     experiment: `oversell-test: ${conditions.join(', ')}`,
     lock,

@@ -8,6 +8,7 @@ import { junitOf } from './junit.js';
 import { flagLoad, flagProblem, ignoredFlagNotes } from './load-flags.js';
 import { productPath } from './paths.js';
 import { TREND_STATS, grafanaLink, runId } from './run.js';
+import { schedulerFacts } from './scheduler.js';
 import { cellOf, counted, ms, percent, textOf } from './text.js';
 import { verdictOf } from './verdicts.js';
 
@@ -82,7 +83,7 @@ function droppedNotes(metrics) {
   if (flagLoad()) return ['The time ran out before all --iterations were done. Raise --duration.'];
   const dropped = 'k6 dropped iterations because all VUs were busy.';
   const share = lockWaitShare(metrics);
-  if (share === null) return [dropped];
+  if (share === null || schedulerFacts(metrics).locklab_bound) return [dropped];
   const waits = `${dropped} Lock waits were ${Math.round(100 * share)}% of the latency.`;
   return [waits, isLockBound(metrics)
     ? 'The lock is the bottleneck: more VUs would only queue for it.'
@@ -162,10 +163,10 @@ function lines({ purchases, outcomes, ledger, latency_ms: latency, ...facts }, d
 
 /**
  * The summary of a run that compares: a row for each value of a tag, under columns of `columns.js`.
- * `row(facts, value)` may add facts of the script's own. `passed` and `winner` get the rows.
+ * `row(facts, value)` may add facts of the script's own. `passed`, `failed` and `winner` get the rows.
  */
 export function summaryOfMany(data, {
-  experiment, tag, values, row = () => ({}), columns, notes, passed, winner, lock,
+  experiment, tag, values, row = () => ({}), columns, notes, passed, failed, winner, lock, facts: more = {},
 }) {
   const rows = values.map((value) => {
     const facts = factsOf(data.metrics, { [tag]: value });
@@ -173,7 +174,7 @@ export function summaryOfMany(data, {
   });
   return summary(data, {
     experiment,
-    facts: { purchases: statistic(data.metrics, 'purchases', {}, 'count'), rows },
+    facts: { purchases: statistic(data.metrics, 'purchases', {}, 'count'), ...more, rows },
     table: {
       header: [tag, ...columns.map(([title]) => title)],
       rows: rows.map((it) => [it[tag], ...columns.map(([, cell]) => cell(it))]),
@@ -181,6 +182,7 @@ export function summaryOfMany(data, {
     notes,
     lock,
     passed: passed && (() => passed(rows)),
+    failed: failed && ((reasons) => failed(reasons, rows)),
     winner: winner && (() => winner(rows)),
   });
 }

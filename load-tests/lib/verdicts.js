@@ -19,7 +19,7 @@ const REASONS = {
   exceptions: (n) => `${counted(n, 'iteration')} threw an exception`,
   promise_kept: () => 'guarantee not met',
   deadlocks: (n) => `${counted(n, 'cart')} deadlocked`,
-  recoveries: (n) => `the lock was freed after only ${counted(n, 'crash', 'crashes')}`,
+  recoveries: (n, threshold) => `the lock was freed in time after ${n} of ${counted(Number(threshold.split('==')[1]), 'crash', 'crashes')}`,
   recovery_time: (time) => `recovery took ${ms(time, ' ms')}`,
   audits_ok: (_, __, ledger) => (ledger ? 'audit failed' : 'the ledger was not read'),
   http_req_failed: (ratio) => `${percent(ratio)} of requests failed`,
@@ -70,9 +70,9 @@ export function turnedAway({ ledger, purchases, outcomes }) {
   return hasStockLeft ? purchases - outcomes.sold - outcomes.unavailable - outcomes.error : 0;
 }
 
-function turnedAwayOf(facts) {
+function turnedAwayOf(facts, noun) {
   const buyers = turnedAway(facts);
-  return buyers > 0 ? `; ${buyers} of ${counted(facts.purchases, 'buyer')} turned away with stock left` : '';
+  return buyers > 0 ? `; ${buyers} of ${counted(facts.purchases, noun)} turned away with stock left` : '';
 }
 
 /** Without a lock, any two purchases of a product that overlap lose an update. */
@@ -82,8 +82,15 @@ export const NO_OVERLAP = '`none` lost no update, so its purchases never overlap
 export function salesOf(metrics) {
   const facts = factsOf(metrics);
   const { ledger, decided } = facts;
-  if (ledger) return `${ledger.sold} of ${ledger.initial} sold, none oversold${turnedAwayOf(facts)}`;
+  if (ledger) return `${ledger.sold} of ${ledger.initial} sold, none oversold${turnedAwayOf(facts, 'buyer')}`;
   return `${counted(decided, 'purchase')} on this machine; verdict.js checks for overselling`;
+}
+
+/** The same for a sustained load, whose stock is only there not to run out. */
+export function salesUnderLoadOf(metrics) {
+  const facts = factsOf(metrics);
+  if (!facts.ledger) return salesOf(metrics);
+  return `${counted(facts.ledger.sold, 'unit')} sold, none oversold${turnedAwayOf(facts, 'purchase')}`;
 }
 
 /** The scheduled length of the load; 0 for scenarios that count iterations. */

@@ -37,6 +37,7 @@ async fn comparisons_name_a_correct_winner_and_link_to_their_products() {
     assert!(ranking.contains("`mutex`") && ranking.contains("`atomic`"), "{ranking}");
 
     let policies = policies.assert_exit_code(0).assert_output("\nWinner: `fifo` (");
+    let policies = policies.assert_verdict("PASS: `fifo` served the most purchases");
     assert_eq!(policies.report["winner"], "fifo");
     assert_eq!(policies.column("retry"), ["none", "fifo"]);
     let fairness = policies.column("fairness");
@@ -53,7 +54,8 @@ async fn strategy_comparison_checks_guarantees() {
     let stub = Stub::start(&oversold()).await;
     let short = ["LOCKS=safe", "RATE=3", "DURATION=1s", "WAIT=4s"];
     let run = k6(&stub.url, "strategy-comparison-test.js", &short).await;
-    run.assert_crossed_only(&["promise_kept{lock:safe}"]);
+    run.assert_crossed_only(&["promise_kept{lock:safe}"])
+        .assert_verdict("FAIL: `safe` oversold 1\n");
 }
 
 /// A comparison would abort at a guarantee that the scripts do not know.

@@ -111,7 +111,9 @@ async fn exhaustive_the_k6_demo_fails_without_its_effects() {
     let _cpu = reserve(Share::Core).await;
     let stub = Stub::start(&answer()).await;
     let run = k6(&stub.url, "demo.js", &[]).await.assert_exit_code(THRESHOLD_CROSSED);
-    for phase in ["no lock", "safe", "fixed retries", "jitter", "work beyond the TTL", "fenced"] {
-        assert!(run.text.contains(&format!("✗ {phase}: ")), "{phase}: {}", run.text);
+    // Both phases that should oversell, and the thresholds on the responses.
+    for effect in ["no_lock: oversold", "expiry: oversold", "'avg>0'"] {
+        assert!(run.text.contains(&format!("✗ {effect}")), "{effect}: {}", run.text);
     }
+    assert_eq!(run.text.matches("✗ 'count>0'").count(), 5, "{}", run.text);
 }

@@ -1,13 +1,14 @@
 //! `oversell-test.js` with `MISTAKE`.
 
 use locklab_locks::mistake::Mistake;
+use serde_json::json;
 use strum::VariantArray;
 
-use super::purchase_gate::overlapping;
+use super::{purchase_gate::overlapping, stub_servers::Stub};
 use crate::support::{
     backends::Backends,
     cpu_budget::{Share, reserve},
-    k6::{ABORTED, SCRIPT_EXCEPTION, k6},
+    k6::{ABORTED, SCRIPT_EXCEPTION, answer, k6, oversold},
     locklab_server::Server,
 };
 
@@ -75,4 +76,30 @@ async fn an_invalid_mistake_is_rejected() {
     run.assert_exit_code(SCRIPT_EXCEPTION).assert_output("one of: fail-open read-before-lock");
     let run = k6(&server.url, SCRIPT, &["MISTAKE=wrong-key", "LOCK=atomic", "VUS=2"]).await;
     run.assert_exit_code(ABORTED).assert_output("does not apply to LOCK=atomic");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn the_verdict_and_the_samples_say_what_happened() {
+    let _cpu = reserve(Share::Core).await;
+    let run = async |mut response: serde_json::Value| {
+        response["strategies"][0]["mistakes"] = json!(["fail-open"]);
+        response["lost_updates"] = json!(0);
+        let variables = ["MISTAKE=fail-open", "VUS=2", "--out=json={folder}/samples.json"];
+        k6(&Stub::start(&response).await.url, SCRIPT, &variables).await
+    };
+    let mut rejected = answer();
+    rejected["outcome"] = json!("fenced");
+    let rejected = run(rejected).await.assert_crossed_only(&["mistake_overlaps"]);
+    rejected.assert_verdict("INCONCLUSIVE: none oversold, because the data store rejected 2 stale");
+
+    let mut expired = oversold();
+    expired["ttl_violated"] = json!(true);
+    let verdict = "FAIL: 1 oversold, with mistake=fail-open; no purchase continued without the \
+        lock; 2 TTL violations\n";
+    let expired = run(expired).await.assert_verdict(verdict);
+    let samples = std::fs::read_to_string(expired.folder.path().join("samples.json")).unwrap();
+    let is_oversell = |line: &&str| line.contains("units_oversold") && line.contains("Point");
+    assert!(samples.lines().find(is_oversell).unwrap().contains(r#""mistake":"fail-open""#));
 }

@@ -9,6 +9,7 @@ use crate::{
     support::{
         cpu_budget::{Share, reserve},
         k6::{Running, answer, k6, stub_response},
+        locklab_server::Server,
         proxy::Proxy,
         repository::{files, read, yaml},
     },
@@ -131,4 +132,54 @@ async fn links_are_valid_when_compose_publishes_a_port_range() {
     let stub = Stub::start(&answer()).await;
     let run = k6(&stub.url, "smoke-test.js", &["LOCKS=safe", &link]).await.assert_exit_code(0);
     assert_eq!(run.report["products_url"], "http://127.0.0.1:8081/products");
+}
+
+/// In the stub's metrics, each turn takes very long, or no time. An older server has no such metric,
+/// and a proxy may hide the route.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn load_tests_say_if_locklab_was_the_limit() {
+    let _cpu = reserve(Share::Core).await;
+    let load = ["DURATION=1s", "RATE=3", "SPIKE_RATE=4", "MAX_RATE=9", "VUS=30", "PRODUCTS=1"];
+    let limits = ["P95_MS=60000", "P99_MS=60000", "SLOW_MS=60000"];
+    let run = async |script, sum: Option<&str>, missing| {
+        let mut response = answer();
+        if let Some(sum) = sum {
+            let name = "locklab_scheduler_wait_seconds";
+            response["metrics"] = json!(format!("{name}_sum {sum}\n{name}_count {{request}}\n"));
+        }
+        let stub = Stub::with(&response, Behaviour { missing, ..Behaviour::default() }).await;
+        let run = k6(&stub.url, script, &[&load[..], &limits].concat()).await;
+        let is_named = run.report["verdict"].as_str().unwrap().contains("Locklab's CPU");
+        assert_eq!(run.report["locklab_bound"] == true, is_named, "{}", run.text);
+        assert!(!run.crossed().contains(&"http_req_failed"), "{}", run.text);
+        run.report["locklab_bound"].as_bool()
+    };
+    for script in ["high-load-test.js", "breakpoint-test.js", "spike-test.js"] {
+        let bounds = tokio::join!(run(script, Some("{request}000"), &[]), run(script, None, &[]));
+        assert_eq!(bounds, (Some(true), None), "{script}");
+    }
+    assert_eq!(run("high-load-test.js", Some("0"), &[]).await, Some(false));
+    assert_eq!(run("high-load-test.js", None, &["/metrics"]).await, None);
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn first_lines_answer_the_question_in_the_units_of_the_table() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&[]);
+    let expiry = ["LOCKS=watchdog", "TTL=2s", "DELAY=4s", "VUS=2"];
+    for (script, variables, verdict) in [
+        (
+            "smoke-test.js",
+            &["LOCKS=safe,atomic", "STOCK=5"][..],
+            "PASS: 2 strategies sold one unit",
+        ),
+        ("deadlock-test.js", &["PAIRS=1", "TTL=20s"], "PASS: no deadlock; 1 of 2 carts sold"),
+        ("ttl-violation-test.js", &expiry, "PASS: none oversold; `watchdog` had no TTL violation"),
+    ] {
+        k6(&server.url, script, variables).await.assert_verdict(verdict);
+    }
 }

@@ -28,6 +28,7 @@ const MAY_STAY_AT_ZERO: &[(&str, &str)] = &[
         "a queue that workers empty within microseconds, looked at once a second",
     ),
     ("locklab_leases_ended_by_force_total", "no command can know the id of an order"),
+    ("locklab_scheduler_wait_seconds", "no experiment saturates Locklab"),
     ("locklab_redis_", "the Redis of the drill has no replicas: `replicas.rs` has some"),
 ];
 
@@ -168,8 +169,12 @@ async fn the_k6_demo_fills_the_overview() {
     let _cpu = reserve(Share::All).await;
     let backends = Backends::redis_only(Redis::start().await);
     let lab = Lab::with_flags(backends, &["--admin-token=sesame"]).await;
-    let run = k6(&lab.server.url, "demo.js", &["ADMIN_TOKEN=sesame"]).await.assert_exit_code(0);
-    assert_eq!(run.text.matches(". Watch ").count(), 6, "{}", run.text);
+    let demo = async || k6(&lab.server.url, "demo.js", &["ADMIN_TOKEN=sesame"]).await;
+    // Two people share the server.
+    for run in <[_; 2]>::from(tokio::join!(demo(), demo())) {
+        let run = run.assert_exit_code(0);
+        assert_eq!(run.text.matches(". Watch ").count(), 6, "{}", run.text);
+    }
     let queries: Vec<Query> = Dashboard::all().iter().flat_map(Dashboard::queries).collect();
     for panel in [
         "Oversold",
@@ -184,6 +189,9 @@ async fn the_k6_demo_fills_the_overview() {
         let query = queries.iter().find(|it| it.at == format!("overview.json: {panel} (A)"));
         until(panel, async || lab.fault(query.unwrap()).await.is_none()).await;
     }
+    let saturated = lab.prometheus.query_range("ALERTS{alertname=\"LocklabSaturated\"}").await;
+    assert!(saturated.unwrap().is_empty());
+    assert!(!lab.server.get("/problems").await.text.contains("Locklab is saturated"));
 }
 
 #[tokio::test]
