@@ -18,8 +18,8 @@ use crate::case::{Case, RECORDED, Report};
 
 const FILTER: &str = "LOCKLAB_CASES";
 /// The files that each released version wrote, the oldest last.
-const ACCEPTED_SUFFIXES: [&str; 4] =
-    [".5d5dae37.toml", ".5f6b4a40.toml", ".dc5bae83.toml", ".toml"];
+const ACCEPTED_SUFFIXES: [&str; 5] =
+    [".23c19e58.toml", ".5d5dae37.toml", ".5f6b4a40.toml", ".dc5bae83.toml", ".toml"];
 
 fn assert_case(case: &Case) -> Report {
     let Case { name, verdict, .. } = case;
@@ -67,7 +67,9 @@ fn assert_case(case: &Case) -> Report {
 /// A possible race leads the report, until `--strict` fails it or `--accept` silences it.
 fn assert_asks(case: &Case, runs: &Value, report: &Report) {
     assert!(report.text.starts_with("Possible race"), "{}", report.text);
-    assert_eq!(case.judge(runs, "--strict", None).verdict(), "reply");
+    // Only a word of its 200 response suggests that the second batch is refused.
+    let strict = if case.name == "possible-batch" { "warning reply" } else { "reply" };
+    assert_eq!(case.judge(runs, "--strict", None).verdict(), strict);
     let file = case.judge(runs, "--accept", None).accepted;
     let as_race = file.replace(r#"verdict = "reply""#, r#"verdict = "race""#);
     for file in [file, as_race] {
