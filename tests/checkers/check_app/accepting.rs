@@ -121,3 +121,30 @@ async fn a_race_that_is_now_a_leftover_stays_accepted_and_allowed() {
         assert_eq!(code, expected, "{output}");
     }
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn one_entry_accepts_the_lock_fault_of_an_operation_in_every_pair() {
+    let settings = r#"
+        db = "redis"
+        require = ["lock-leak"]
+        operations.buy.run = "sh buy.sh"
+        operations.close.run = "redis-cli -u $REDIS_URL SET closed 1"
+        operations.recall.run = "redis-cli -u $REDIS_URL SET recalled 1""#;
+    let program = r#"redis() { redis-cli -u "$REDIS_URL" "$@"; }
+        [ "$(redis SET lock 1 NX EX 600)" = OK ] || exit 1
+        for key in closed recalled sold; do [ -z "$(redis GET $key)" ] || exit 1; done
+        redis SET sold 1
+        redis DEL lock"#;
+    let project = TempProject::new(&[("locklab.toml", settings), ("buy.sh", program)]);
+    for (operations, expected) in [("'buy'", 0), ("'buy', 'recall'", 0), ("'close'", 1)] {
+        let entry = format!(
+            "[[finding]]\noperations = [{operations}]\nverdict = 'lock-leak'\n\
+             differences = []\nstatements = ['redis lock lock']"
+        );
+        fs::write(project.path().join(FILE), entry).unwrap();
+        let (code, output) = project.check("--budget 1 --no-hooks").await;
+        assert_eq!(code, expected, "{operations}: {output}");
+    }
+}

@@ -31,7 +31,7 @@ pub(crate) fn of(
     let former_harms = former_harms::of(harm, run, baseline);
     Fingerprint {
         operations: baseline.operations.routes(),
-        former_operations: baseline.operations.former_routes(),
+        other_operations: Vec::from_iter(baseline.operations.former_routes()),
         verdict: harm.verdict,
         differences: subjects(harm),
         former_harms: former_harms.iter().map(|harm| (harm.verdict, subjects(harm))).collect(),

@@ -28,8 +28,9 @@ const HEADER: &str = "\
 pub(crate) struct Fingerprint {
     /// Empty for the command line's operation.
     pub operations: BTreeSet<String>,
-    /// What older entries have instead. An entry has none.
-    pub former_operations: Option<BTreeSet<String>>,
+    /// What an entry may have instead: former routes, or other pairs with the same lock fault. An
+    /// entry has none.
+    pub other_operations: Vec<BTreeSet<String>>,
     pub verdict: Verdict,
     /// The tables, columns, keys and calls that differ.
     pub differences: BTreeSet<String>,
@@ -57,7 +58,7 @@ impl Fingerprint {
         let name = masked_lock_name(key, |it| secrets.mask_output(it));
         Self {
             operations,
-            former_operations: None,
+            other_operations: Vec::new(),
             verdict: fault.into(),
             differences: BTreeSet::new(),
             former_harms: Vec::new(),
@@ -91,7 +92,7 @@ impl Fingerprint {
 
     fn covers_harm(&self, other: &Self) -> bool {
         let has_operations = self.operations == other.operations
-            || other.former_operations.as_ref() == Some(&self.operations);
+            || other.other_operations.contains(&self.operations);
         let includes = |verdict: Verdict, differences: &BTreeSet<String>| {
             self.verdict.includes(verdict) && differences.is_subset(&self.differences)
         };
@@ -187,7 +188,7 @@ fn parse(text: &str) -> Result<Vec<AcceptedEntry>, String> {
                 verdict,
                 differences,
                 statements,
-                former_operations: None,
+                other_operations: Vec::new(),
                 former_harms: Vec::new(),
                 read,
                 stale_reads: BTreeSet::new(),
@@ -261,7 +262,7 @@ mod tests {
             verdict: Verdict::Race,
             differences: set(differences),
             statements: set(statements),
-            former_operations: None,
+            other_operations: Vec::new(),
             former_harms: Vec::new(),
             read: None,
             stale_reads: BTreeSet::new(),
@@ -329,7 +330,7 @@ mod tests {
         let former = fingerprint(&["a.n"], &["UPDATE a"]);
         let [pay, ship] = ["POST /api pay", "POST /api ship"].map(|route| Fingerprint {
             operations: BTreeSet::from([route.to_owned()]),
-            former_operations: Some(former.operations.clone()),
+            other_operations: vec![former.operations.clone()],
             ..former.clone()
         });
         assert!(former.covers(&pay) && former.covers(&ship));

@@ -45,9 +45,17 @@ impl CheckResult<'_> {
         }
         let all = self.locks.iter().flat_map(|lock| &lock.checks);
         let required = all.filter(|(fault, _)| self.project.required.contains(fault));
-        for check in required.flat_map(|(_, checks)| checks).filter(|check| check.is_fault()) {
-            self.pairs[check.pair].findings.extend(check.finding.clone());
-            self.pairs[check.pair].update_severities();
+        for (_, checks) in required {
+            let faults = || checks.iter().filter(|check| check.is_fault());
+            for check in faults() {
+                let Some(mut finding) = check.finding.clone() else { continue };
+                // An operation's fault is the same in every pair, so one entry accepts them all.
+                let same = faults().filter(|other| other.operation == check.operation);
+                let pairs = same.flat_map(|it| &it.finding).map(|it| &it.fingerprint.operations);
+                finding.fingerprint.other_operations.extend(pairs.cloned());
+                self.pairs[check.pair].findings.push(finding);
+                self.pairs[check.pair].update_severities();
+            }
         }
     }
 

@@ -115,7 +115,7 @@ impl LockResult<'_> {
                 {
                     result = Err(Obstacle::FailedRun(reason.clone()));
                 }
-                let finding = match &result {
+                let mut finding = match &result {
                     Ok(Observation::Fault(proof) | Observation::Leftover(proof)) => {
                         self.finding(&lock.key, fault, proof)
                     }
@@ -125,7 +125,11 @@ impl LockResult<'_> {
                 let role = culprit
                     .filter(|step| step.slot.is_operation())
                     .map_or(study.holder, Step::role);
-                let operation = self.baseline.operations.get(role).name.clone();
+                let blamed = self.baseline.operations.get(role);
+                if let Some((finding, route)) = finding.as_mut().zip(blamed.route()) {
+                    finding.fingerprint.other_operations.push([route.to_owned()].into());
+                }
+                let operation = blamed.name.clone();
                 summary.checks[fault].push(LockCheck { pair, operation, result, finding });
                 summary.checks[fault].sort_by_key(LockCheck::rank);
             }
