@@ -3,7 +3,7 @@
 
 use crate::app::{
     judge::{baseline::Baseline, cache_fill::KeyUse, outcome::Run, refusal},
-    model::ids::Role,
+    model::{exchange::Exchange, ids::Role},
 };
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -11,7 +11,10 @@ pub(crate) enum Ambiguity {
     /// Both operations missed this Redis key and wrote it. Case: `possible-guard`.
     GuardOrCache(Vec<u8>),
     /// Each did a part of the work: a shared batch, or half a booking. Case: `possible-booking`.
-    SplitWork,
+    SplitWork {
+        /// Whether a status shows that a second operation is refused, and not just a word in a body.
+        has_error_status: bool,
+    },
 }
 
 pub(super) fn guard_or_cache(run: &Run, baseline: &Baseline<'_>) -> Option<Ambiguity> {
@@ -27,16 +30,17 @@ pub(super) fn guard_or_cache(run: &Run, baseline: &Baseline<'_>) -> Option<Ambig
     Some(Ambiguity::GuardOrCache(key.clone()))
 }
 
-/// Whether an operation reports a failure only when it runs second. A second buyer does, but a job
-/// that finds nothing to do mostly does not.
-pub(super) fn second_reports_failure(baseline: &Baseline<'_>) -> bool {
-    let reports_failure = |role: Role, first: Role| {
-        baseline.starting_with(first).exchanges_of(role).any(|response| {
-            let body = String::from_utf8_lossy(&response.body);
-            !response.is_ok() || body.contains("false") || body.contains("error")
-        })
+/// `None` unless an operation reports a failure only when it runs second. A second buyer does, but
+/// a job that finds nothing to do mostly does not.
+pub(super) fn split_work(baseline: &Baseline<'_>) -> Option<Ambiguity> {
+    let only_second = |is_failure: fn(&Exchange) -> bool| {
+        let fails = |role, first| baseline.starting_with(first).exchanges_of(role).any(is_failure);
+        Role::OPERATIONS.into_iter().any(|role| fails(role, role.other()) && !fails(role, role))
     };
-    Role::OPERATIONS
-        .into_iter()
-        .any(|role| reports_failure(role, role.other()) && !reports_failure(role, role))
+    let may_be_failure = |response: &Exchange| {
+        let body = String::from_utf8_lossy(&response.body);
+        !response.is_ok() || body.contains("false") || body.contains("error")
+    };
+    let has_error_status = only_second(|response| !response.is_ok());
+    only_second(may_be_failure).then_some(Ambiguity::SplitWork { has_error_status })
 }

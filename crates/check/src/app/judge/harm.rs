@@ -35,6 +35,12 @@ impl Harm {
         }
     }
 
+    /// Whether only a word in a successful response suggests it, which is too little for `--strict`.
+    /// Case: `possible-batch`.
+    pub(crate) fn is_guess(&self) -> bool {
+        self.ambiguity == Some(Ambiguity::SplitWork { has_error_status: false })
+    }
+
     /// What differs, as values of `--ignore`.
     pub(crate) fn subjects(&self) -> BTreeSet<String> {
         let named = self.differences.iter().filter(|it| it.source != Source::Reply);
@@ -50,9 +56,11 @@ impl Harm {
 
     /// Whether these earlier harms include all of this one.
     pub(crate) fn is_covered_by<'a>(&self, earlier: impl Iterator<Item = &'a Self>) -> bool {
-        // A plain warning must not hide a possible race.
+        // A plain warning must not hide a possible race, nor a guess what `--strict` fails.
         let is_same = |it: &&Self| {
-            it.verdict == self.verdict && (self.ambiguity.is_none() || it.ambiguity.is_some())
+            it.verdict == self.verdict
+                && (self.ambiguity.is_none() || it.ambiguity.is_some())
+                && (self.is_guess() || !it.is_guess())
         };
         let same: Vec<&Self> = earlier.filter(is_same).collect();
         let known: BTreeSet<String> = same.iter().flat_map(|it| it.subjects()).collect();

@@ -14,7 +14,7 @@ use std::{
 use crate::{
     app::{
         judge::{
-            ambiguity::{self, Ambiguity},
+            ambiguity,
             baseline::Baseline,
             comparison::{
                 record,
@@ -82,7 +82,7 @@ fn add_ambiguity(
         harm.ambiguity = ambiguity::guard_or_cache(run, baseline);
     } else if excuses.contains(&Excuse::SharedWork)
         && !harms.iter().any(|harm| harm.verdict.subsumes(Verdict::Reply))
-        && ambiguity::second_reports_failure(baseline)
+        && let Some(ambiguity) = ambiguity::split_work(baseline)
     {
         let nearest = baseline.references.nearest(&run.outcome);
         let replies =
@@ -91,7 +91,7 @@ fn add_ambiguity(
                 _ => None,
             });
         let harm = Harm::new(Verdict::Reply, replies.collect(), nearest);
-        harms.push(Harm { ambiguity: Some(Ambiguity::SplitWork), ..harm });
+        harms.push(Harm { ambiguity: Some(ambiguity), ..harm });
         harms.sort_by_key(|harm| harm.verdict);
     }
 }

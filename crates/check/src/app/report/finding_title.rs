@@ -401,7 +401,7 @@ fn describe_harm(
         Verdict::LateRelease | Verdict::NoTtl | Verdict::LockLeak | Verdict::FailOpen => {
             ("Lock", String::new())
         }
-        Verdict::Reply if harm.ambiguity == Some(Ambiguity::SplitWork) => {
+        Verdict::Reply if matches!(harm.ambiguity, Some(Ambiguity::SplitWork { .. })) => {
             let reply = first.map(|it| format!(", and {it}")).unwrap_or_default();
             ("Reply", format!("each operation did only a part of the work{reply}"))
         }

@@ -20,7 +20,7 @@ pub(super) fn of(ambiguity: &Ambiguity, project: &Project) -> Question {
                 ),
             }
         }
-        Ambiguity::SplitWork => {
+        Ambiguity::SplitWork { .. } => {
             let fix = if project.db.is_sql() {
                 "take all items in one transaction, and roll back if one is gone"
             } else {

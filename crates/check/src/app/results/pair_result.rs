@@ -225,8 +225,8 @@ impl<'a> PairResult<'a> {
     pub(super) fn update_severities(&mut self) {
         let accepts_all = self.baseline.operations.project.accepts_all;
         for index in 0..self.findings.len() {
-            self.findings[index].severity =
-                self.severity(&self.findings[index].fingerprint, accepts_all);
+            let Finding { harm, fingerprint, .. } = &self.findings[index];
+            self.findings[index].severity = self.severity(harm, fingerprint, accepts_all);
         }
     }
 
@@ -249,7 +249,7 @@ impl<'a> PairResult<'a> {
         })
     }
 
-    fn severity(&self, fingerprint: &Fingerprint, is_accepted: bool) -> Severity {
+    fn severity(&self, harm: &Harm, fingerprint: &Fingerprint, is_accepted: bool) -> Severity {
         let operations = &self.baseline.operations;
         let mut former_verdicts = fingerprint.former_harms.iter().map(|(verdict, _)| verdict);
         let was_allowed =
@@ -257,7 +257,7 @@ impl<'a> PairResult<'a> {
         match operations.project.severity(fingerprint.verdict) {
             Severity::Note => Severity::Note,
             _ if is_accepted || self.accepted_entry(fingerprint).is_some() => Severity::Accepted,
-            _ if was_allowed || operations.may_be_reset() => Severity::Warning,
+            _ if was_allowed || harm.is_guess() || operations.may_be_reset() => Severity::Warning,
             severity => severity,
         }
     }
@@ -265,7 +265,7 @@ impl<'a> PairResult<'a> {
     fn finding(&self, harm: Harm, run: Run, schedule_number: usize, is_accepted: bool) -> Finding {
         let diagnosis = analysis::diagnose(&harm, &run, &self.baseline, None);
         let fingerprint = fingerprint::of(&harm, &run, &diagnosis, &self.baseline);
-        let severity = self.severity(&fingerprint, is_accepted);
+        let severity = self.severity(&harm, &fingerprint, is_accepted);
         Finding {
             harm,
             severity,
