@@ -25,6 +25,13 @@ async fn a_kill_and_git_clean_lose_nothing() {
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
+async fn an_upload_that_is_deleted_after_a_kill_is_kept_and_not_called_lost() {
+    scenario("upload_deleted_after_kill").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_kill_during_the_backup_or_the_recovery_loses_nothing() {
     scenario("kill_while_copying").await;
 }

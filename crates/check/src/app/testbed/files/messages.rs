@@ -82,7 +82,7 @@ pub(super) fn kept(layer: &Path) -> String {
 
 pub(super) fn original_kept(folder: &Path, copy: &Path) -> String {
     format!(
-        "{} has lost files, perhaps because it was moved or replaced. Its earlier files are in {}. Move back what you need.",
+        "The files in {} differ from the copy that Locklab had made of them. That copy is in {}. Move back anything that you miss, and then delete it.",
         folder.display(),
         copy.display()
     )
