@@ -18,6 +18,8 @@ mod isolation;
 mod lab;
 mod locks;
 mod messages;
+#[cfg(target_os = "linux")]
+mod node_lines;
 mod pairs;
 mod project_file;
 #[cfg(target_os = "linux")]

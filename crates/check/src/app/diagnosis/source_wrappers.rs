@@ -62,12 +62,21 @@ pub(crate) fn source_lines(stacks: &[StepStack], wanted: &[Pause]) -> SourceLine
     {
         let skipped = first_specific_frame(frames, tables, &wrappers).unwrap_or_default();
         let mut trace = Vec::new();
+        let mut is_bundled = false;
         for frame in &frames[skipped..] {
+            if source_files::is_minified(frame) {
+                is_bundled = true;
+                continue;
+            }
             // A decorator is not a useful caller.
             if !trace.is_empty() && forwards_arguments(&code(frame)) {
                 continue;
             }
             let Some(line) = source_files::source_line(frame) else { continue };
+            // The package that calls a bundle has not sent its statement.
+            if is_bundled && line.is_package {
+                continue;
+            }
             if !line.is_package && has_table_stem(&code(frame), tables) {
                 lines.naming_table.push((id.label, line.clone()));
             }

@@ -56,6 +56,12 @@ impl StackDump {
         self.stacks.iter().any(|stack| AsyncCall::of(stack).is_some())
     }
 
+    /// The lines at which Node runs a waiting call, if its source file has that call elsewhere.
+    pub(crate) fn moved_lines(&self) -> impl Iterator<Item = (String, u32)> {
+        let rows = self.stacks.iter().flatten().filter(|row| row.file == "<moved>");
+        rows.filter_map(|row| Some((row.function.clone()?, row.line)))
+    }
+
     /// A frame is a line of tab-separated fields, and an empty line ends a stack. `?` marks call sites.
     pub(crate) fn parse(text: &str) -> Self {
         let frame = |row: &str| match row.split('\t').collect::<Vec<_>>()[..] {

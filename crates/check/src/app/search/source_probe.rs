@@ -24,7 +24,7 @@ use crate::{
         model::{
             ids::Role,
             plan::{Fault, FaultKind, Pause, TracedStep},
-            stack::Stack,
+            stack::{Frame, Stack},
             step::{REJECTION, StepIndex},
         },
         project::operation_pair::OperationPair,
@@ -54,7 +54,7 @@ pub(super) async fn find(
     if steps.is_empty() {
         return Ok(SourceLines::default());
     }
-    let mut stacks = sample(runner, operations, run).await?;
+    let Sampled { mut stacks, moved_lines } = sample(runner, operations, run).await?;
     let mut wanted = Vec::new();
     let mut printed = Vec::new();
     for (traced, index) in run.trace.iter().filter(|(_, index)| steps.contains(index)) {
@@ -70,6 +70,9 @@ pub(super) async fn find(
         };
         runner.probes.rejections.extend(path.map(|path| (path, frames.clone())));
         let statement = &run.steps[*index].statement;
+        // Without a source map, a printed trace has the lines of the compiled code.
+        let is_moved = |it: &Frame| moved_lines.contains(&(traced.id, (it.file.clone(), it.line)));
+        let frames = frames.filter(|frames| !frames.iter().any(is_moved));
         printed.extend(frames.map(|frames| StepStack::new(traced.id, statement, frames)));
     }
 
@@ -87,14 +90,22 @@ pub(super) async fn find(
     Ok(source_wrappers::source_lines(&stacks, &wanted))
 }
 
-/// Replays the run once, and returns the stack of each step for which a hook has one.
+/// What the hooks have said about the steps of a run.
+#[derive(Default)]
+struct Sampled {
+    stacks: Vec<StepStack>,
+    /// The files and lines of compiled code, which are not those of the source.
+    moved_lines: Vec<(Pause, (String, u32))>,
+}
+
+/// Replays the run once, and asks the hooks for the stack of each step.
 async fn sample(
     runner: &mut Runner<'_>,
     operations: &OperationPair<'_>,
     run: &Run,
-) -> Fallible<Vec<StepStack>> {
+) -> Fallible<Sampled> {
     let hooks = runner.testbed.commands.hooks.filter(|_| runner.probes.has_hook != Some(false));
-    let Some(hooks) = hooks else { return Ok(Vec::new()) };
+    let Some(hooks) = hooks else { return Ok(Sampled::default()) };
     let sampler = Rc::default();
     let locks = run.lock_watch.conditions.clone();
     let conditions =
@@ -118,7 +129,12 @@ async fn sample(
     if runner.project().serve.is_some() {
         runner.probes.has_hook.get_or_insert(!samples.is_empty());
     }
-    Ok(source_threads::stacks(&replay, samples))
+    let mut moved_lines = Vec::new();
+    for (traced, index) in &replay.trace {
+        let own = samples.iter().filter(|sample| sample.step == Some(*index));
+        moved_lines.extend(own.flat_map(|it| it.dump.moved_lines()).map(|it| (traced.id, it)));
+    }
+    Ok(Sampled { stacks: source_threads::stacks(&replay, samples), moved_lines })
 }
 
 /// `None` for a worker, whose jobs may come from either operation.

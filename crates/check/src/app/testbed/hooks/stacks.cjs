@@ -4,7 +4,7 @@
 // That slows down every `await`, so the hook traces only while Locklab's trace file exists.
 // @ts-check
 'use strict';
-const { createHook, executionAsyncId, executionAsyncResource } = require('async_hooks');
+const { AsyncResource, createHook, executionAsyncId, executionAsyncResource } = require('async_hooks');
 const fs = require('fs');
 const Module = require('module');
 const { Socket } = require('net');
@@ -13,7 +13,7 @@ const { fileURLToPath } = require('url');
 const { runInNewContext } = require('vm');
 const { isMainThread } = require('worker_threads');
 
-/** @typedef {{file: string, line: number, column: number, name: string}} Frame */
+/** @typedef {{file: string, line: number, column: number, offset: number, name: string}} Frame */
 /** @typedef {{driver: string, frames: Frame[]}} Call An unknown caller has no frames. */
 /** @typedef {{bytesRead: number, calls: Call[]}} Writes What a socket has sent since it last read. */
 
@@ -24,6 +24,8 @@ const OVERHEAD_MAX_MS = 5000;
 const CONTINUATIONS = new Set(['PROMISE', 'TickObject', 'Microtask', 'Immediate', 'Timeout']);
 // The name ends at a hyphen, so that `pg-pool` is a part of `pg`.
 const PACKAGE = /^.*\/(?:node_modules|share\/nodejs)\/([^/-]+)/;
+/** @type {Frame[]} The origin of a call that the project may have made, at an unknown line. */
+const UNKNOWN = [];
 
 /** @type {Set<string>} The packages that have written to a server. */
 const drivers = new Set();
@@ -35,6 +37,10 @@ let origins = new WeakMap();
 const promises = new Map();
 /** @type {Map<Socket, Writes>} */
 const sockets = new Map();
+/** @type {WeakSet<object>} The promises that an `await` has created. */
+const awaited = new WeakSet();
+/** @type {Map<string, string[]>} The lines of each file on disk, with their line breaks. */
+const files = new Map();
 let isTracing = false;
 let overheadMs = 0;
 
@@ -61,8 +67,8 @@ function quietly(action) {
   };
 }
 
-/** @type {(site: NodeJS.CallSite) => string} */
-const fileOf = (site) => site.getFileName() ?? '';
+/** @type {(site: NodeJS.CallSite) => string} Vite and `next dev` evaluate a module under a source URL. */
+const fileOf = (site) => site.getFileName() || (site.getScriptNameOrSourceURL() ?? '');
 /** @type {(site: NodeJS.CallSite) => boolean} */
 const isFile = (site) => /^(\/|file:)/.test(fileOf(site));
 /** @type {(site: NodeJS.CallSite | undefined) => string} Empty outside a package. */
@@ -74,8 +80,11 @@ const frameOf = (site) => ({
   file: fileOf(site),
   line: site.getLineNumber() ?? 0,
   column: site.getColumnNumber() ?? 0,
+  offset: site.getPosition(),
   name: site.getFunctionName() ?? '',
 });
+/** @type {(site: NodeJS.CallSite) => boolean} */
+const isEvaluatedModule = (site) => site.isEval() && fileOf(site) !== '';
 
 /** @returns {NodeJS.CallSite[]} */
 function currentStack() {
@@ -89,13 +98,21 @@ function currentStack() {
  * @returns {Frame[]}
  */
 function originOf(sites) {
-  const own = sites.filter((site) => isFile(site) && !packageOf(site));
+  const own = sites.filter((site) => (isFile(site) || isEvaluatedModule(site)) && !packageOf(site));
   if (own.length > 0 && !own[0].isAsync()) return own.map(frameOf);
-  return origins.get(executionAsyncResource()) ?? [];
+  // Evaluated code without a name may be the project's too.
+  if (sites.some((site) => site.isEval() && !fileOf(site))) return UNKNOWN;
+  // A query builder that is returned, and not awaited, starts from a promise that was made elsewhere.
+  const entry = sites.filter((site) => !site.isAsync()).pop();
+  const resource = executionAsyncResource();
+  if (/\bthen$/.test(entry?.getFunctionName() ?? '') && !awaited.has(resource)) return UNKNOWN;
+  return origins.get(resource) ?? [];
 }
 
 /** @type {(id: number, type: string, triggerId: number, resource: object) => void} */
 function onResource(id, type, triggerId, resource) {
+  // Prisma's `then` opens a scope of its own.
+  if (resource instanceof AsyncResource && awaited.has(executionAsyncResource())) awaited.add(resource);
   if (!CONTINUATIONS.has(type)) return;
   const started = performance.now();
   const sites = currentStack();
@@ -103,12 +120,15 @@ function onResource(id, type, triggerId, resource) {
   // The promise of an async function is created at its header, which sends nothing.
   const origin = originOf(isUnchained ? sites.slice(1) : sites);
   origins.set(resource, origin);
+  if (type === 'PROMISE' && !isUnchained && sites[0] && isFile(sites[0])) awaited.add(resource);
+  // Vite maps a printed trace itself, which goes wrong if Node has done so before.
+  if (process.sourceMapsEnabled && sites.some(isEvaluatedModule)) process.setSourceMapsEnabled(false);
 
   const driver = isUnchained && sites[0]?.isConstructor() ? packageOf(sites[1]) : '';
   if (drivers.has(driver)) {
     // A package may call on its own behalf, as a queue's worker does.
     const callers = sites.filter((site) => isFile(site) && packageOf(site) !== driver);
-    promises.set(id, { driver, frames: origin.length > 0 ? origin : callers.map(frameOf) });
+    promises.set(id, { driver, frames: origin.length > 0 || origin === UNKNOWN ? origin : callers.map(frameOf) });
   }
   overheadMs += performance.now() - started;
   if (overheadMs > OVERHEAD_MAX_MS) updateTracing();
@@ -140,17 +160,32 @@ function forgetAnsweredWrites() {
 }
 
 /**
+ * Whether the code of a frame is where the file on disk has it. A loader that compiles a file moves
+ * its code. Node's own stripping of types does not.
+ * @param {Frame} frame
+ * @returns {boolean}
+ */
+function matchesFile({ file, line, column, offset }) {
+  const path = pathOf(file);
+  if (!fs.existsSync(path)) return false;
+  const lines = files.get(path) ?? fs.readFileSync(path, 'utf8').split(/(?<=[\n\u2028\u2029])/);
+  files.set(path, lines);
+  const excess = lines.slice(0, line - 1).reduce((sum, text) => sum + text.length, column - 1) - offset;
+  // Only some loaders remove a byte order mark.
+  return column <= lines[line - 1]?.length && (excess === 0 || (excess === 1 && lines[0].startsWith('\uFEFF')));
+}
+
+/**
  * One row of a stack, or nothing if the line in the source is unknown.
  * @param {Frame} frame
  * @returns {string}
  */
-function describeFrame({ file, line, column, name }) {
+function describeFrame(frame) {
+  const { file, line, column, name } = frame;
   const entry = Module.findSourceMap(file)?.findEntry(line - 1, column - 1) ?? {};
   const { originalSource = '', originalLine = 0 } = /** @type {Partial<Module.SourceMapping>} */ (entry);
   if (fs.existsSync(pathOf(originalSource))) return `${pathOf(originalSource)}\t${originalLine + 1}\t${name}\n`;
-  // Compiling TypeScript moves its lines, unless Node itself strips the types.
-  const isCompiled = /\.[cm]?tsx?$/.test(file) && !process.features.typescript;
-  return isCompiled ? '' : `${pathOf(file)}\t${line}\t${name}\n`;
+  return matchesFile(frame) ? `${pathOf(file)}\t${line}\t${name}\n` : '';
 }
 
 /**
@@ -160,7 +195,19 @@ function describeFrame({ file, line, column, name }) {
  */
 function describeCall({ driver, frames }) {
   const marker = /redis|valkey/.test(driver) ? '<redis call>' : '<other call>';
-  return `${marker}\t0\t\n${frames.map(describeFrame).join('')}`;
+  const rows = frames.map(describeFrame);
+  // Without the innermost line, its caller would be taken for the sender.
+  return `${marker}\t0\t\n${rows[0] ? rows.join('') : ''}`;
+}
+
+/**
+ * Names a line of compiled code, so that Locklab does not take it from a printed trace either.
+ * @param {Call} call
+ * @returns {string}
+ */
+function describeMove({ frames: [frame] }) {
+  const isMoved = frame && !describeFrame(frame).startsWith(`${pathOf(frame.file)}\t${frame.line}\t`);
+  return isMoved ? `<moved>\t${frame.line}\t${pathOf(frame.file)}\n` : '';
 }
 
 function writeStacks() {
@@ -170,7 +217,8 @@ function writeStacks() {
   const written = [...sockets.values()]
     .flatMap((writes) => writes.calls)
     .filter((call) => call.frames.length > 0 || !promised.some(({ driver }) => driver === call.driver));
-  const stacks = new Set([...promised, ...written].map(describeCall));
+  const calls = [...promised, ...written];
+  const stacks = new Set([...calls.map(describeCall), ...calls.map(describeMove).filter(Boolean)]);
   const path = `${__dirname}/stacks/${process.pid}`;
   fs.writeFileSync(`${path}.part`, [...stacks].join('\n'));
   fs.renameSync(`${path}.part`, path);
@@ -229,4 +277,5 @@ function install() {
   if (!process.sourceMapsEnabled) enableSourceMaps();
 }
 
-if (TRACE_FILE && isMainThread) quietly(install)();
+// Deno obeys NODE_OPTIONS too, and would hang in `fs.watch`.
+if (TRACE_FILE && isMainThread && !process.versions.deno) quietly(install)();
