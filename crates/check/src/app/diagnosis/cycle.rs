@@ -44,6 +44,7 @@ fn noticed_conflict(run: FailedRun<'_>, Cycle { out, back }: Cycle) -> Option<(S
         }
         _ => return None,
     };
+    let advice = if run.is_needed_insert(back.to) { Advice::RetryFromRead } else { advice };
 
     let [victim, rival] = [back.to, back.from].map(|step| run.timeline.actor(step));
     let table = step.statement.target.as_ref().or(step.statement.main_table.as_ref());
@@ -201,6 +202,10 @@ pub(super) fn interleaved_writes(run: FailedRun<'_>, cycle: Cycle) -> Option<Exp
     }
     let [victim, rival] = [back.to, back.from].map(|step| timeline.actor(step));
     let advice = match [out.from, back.to].map(|step| timeline[step].statement.kind) {
+        // A transaction helps if its first write makes the rival wait, which a new row does not.
+        [Kind::Write, Kind::Write] if timeline[out.from].statement.is_insert() => {
+            Some(Advice::LockCommonRow)
+        }
         [Kind::Write, Kind::Write] => Some(Advice::OneTransaction),
         [Kind::Redis, Kind::Redis] => Some(Advice::RedisScript),
         [Kind::Write, Kind::Call] => Some(Advice::LockAcross { step: "call" }),

@@ -126,10 +126,19 @@ pub(super) fn gap_lock(
             wanted.target.as_ref().is_some_and(|it| lock.statement.tables.contains(it));
         locks_gap && wanted.is_insert() && is_same_table
     })?;
+    // An upsert of two different rows loses neither.
+    let is_same_row = timeline[own].statement.full_text == timeline[rival].statement.full_text;
+    let advice = if is_same_row && run.is_needed_insert(cycle[0]) {
+        Advice::RetryTransaction
+    } else if run.is_refused_serially(own) {
+        Advice::InsertOrRefuse
+    } else {
+        Advice::InsertAndRead
+    };
     let explanation = Explanation::new(
         "Both locked a row that does not exist. MySQL gives both a lock on that gap, and each blocks \
          the other's insert.",
-        if run.is_refused_serially(own) { Advice::InsertOrRefuse } else { Advice::InsertAndRead },
+        advice,
     );
     Some(explanation.at(&[own, cycle[0]]).beside([rival, cycle[1]]))
 }

@@ -41,6 +41,7 @@ pub(crate) enum Advice {
     RecordEventId,
     RedisScript,
     ReportFailure,
+    RetryFromRead,
     RetryTransaction,
     RetryWatch,
     RowLockForLease,

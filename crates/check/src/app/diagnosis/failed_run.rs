@@ -59,6 +59,15 @@ impl FailedRun<'_> {
         self.as_second(write).is_some_and(|run| !run.steps_of(own.role()).any(is_same))
     }
 
+    /// Whether every serial run makes this insert more often than this run did. Skipping the insert
+    /// would then lose a row, as with the first free slug. Case: `fix-free_slug`.
+    pub(super) fn is_needed_insert(&self, write: StepIndex) -> bool {
+        let own = &self.timeline[write].statement;
+        let is_same = |step: &&Step| step.statement.label() == own.label() && step.has_effect();
+        let count = |run: &Run| run.steps.iter().filter(is_same).count();
+        own.is_insert() && self.serial.iter().all(|run| count(run) > count(self.timeline.run))
+    }
+
     pub(super) fn is_cache(&self, key: &[u8]) -> bool {
         data_keys::is_cache(&[self.timeline.run, self.serial[0], self.serial[1]], key)
     }

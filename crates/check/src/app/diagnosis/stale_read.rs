@@ -407,11 +407,14 @@ pub(super) fn missing_row(stale: StaleRead<'_>) -> Option<Explanation> {
     let is_needed_row = victim.is_operation() && !stale.run.is_skipped_serially(write);
 
     Some(if timeline[write].reply.conflict() == Some(Conflict::Constraint) && !is_retried {
-        let is_refused = stale.run.is_refused_serially(write);
-        stale.explain(
-            cause,
-            if is_refused { Advice::StopAfterViolation } else { Advice::InsertAndRead },
-        )
+        let advice = if stale.run.is_needed_insert(write) {
+            Advice::RetryFromRead
+        } else if stale.run.is_refused_serially(write) {
+            Advice::StopAfterViolation
+        } else {
+            Advice::InsertAndRead
+        };
+        stale.explain(cause, advice)
     } else if writer.kind == Kind::Call {
         stale.explain(cause, Advice::InsertBeforeCall { table })
     } else if inserts_too && is_needed_row

@@ -92,6 +92,9 @@ pub(super) fn of(advice: &Advice, dialect: Dialect) -> String {
         Advice::ReportFailure => {
             "If this write matters, report a failure after any database error except the duplicate key of an event that was already handled."
         }
+        Advice::RetryFromRead => {
+            "Keep the constraint. Both rows are needed, so if the insert conflicts, roll back and retry from the read."
+        }
         Advice::RetryTransaction => {
             "Retry the whole transaction, from its first statement, when the database aborts it."
         }
@@ -143,7 +146,9 @@ pub(super) fn guide(advice: &Advice) -> Option<&'static str> {
             "docs/symptoms.md#a-webhook-arrives-twice"
         }
         Advice::EnqueueAfterCommit => "docs/symptoms.md#a-job-cannot-find-its-row",
-        Advice::InsertAndRead => "docs/symptoms.md#a-500-from-a-unique-constraint",
+        Advice::InsertAndRead | Advice::RetryFromRead => {
+            "docs/symptoms.md#a-500-from-a-unique-constraint"
+        }
         Advice::LockCommonRow | Advice::UniqueConstraint { .. } => "docs/bookings.md",
         Advice::LockFirst | Advice::SortLocks | Advice::SortRows => {
             "docs/symptoms.md#deadlock-detected"
