@@ -79,3 +79,20 @@ async fn under_a_time_limit_every_single_pause_precedes_the_second_pauses() {
         assert!(pauses.is_sorted() && pauses.last() == Some(&2), "{output}");
     }
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn exhaustive_a_warning_gets_its_lines_although_the_search_would_use_all_the_time() {
+    let program = r#"import os, redis
+store = redis.Redis.from_url(os.environ["REDIS_URL"])
+store.set("version", int(store.get("version") or 1) + 1)
+"#;
+    let file = "db = 'redis'
+        operations.publish.run = 'python publish.py'
+        operations.count.run = 'redis-cli -e -u $REDIS_URL -r 100 INCR hits >/dev/null'";
+    let project = TempProject::new(&[("locklab.toml", file), ("publish.py", program)]);
+    let (code, output) = project.check("--allow race --time 90s --budget 9000").await;
+    assert!(code == 0 && output.contains("raise --time"), "{output}");
+    assert!(output.contains("publish.py:3"), "{output}");
+}

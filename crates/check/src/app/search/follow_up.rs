@@ -54,7 +54,10 @@ impl Check<'_> {
             return Ok(());
         }
         self.queue_trials();
-        context.off_the_clock(Box::pin(self.load_hooks())).await?;
+        // The deadline may have cut a run short, after which the application cannot restart.
+        if !context.is_time_up() {
+            context.off_the_clock(Box::pin(self.load_hooks())).await?;
+        }
         match context.within_time(Box::pin(self.locate_findings())).await {
             Some(located) => located?,
             None => context.notify(MISSING_LINES),

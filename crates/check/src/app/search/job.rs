@@ -32,7 +32,7 @@ const RESTARTS_MAX: usize = 2;
 /// The same in a recording, where each further start leaves out a table that was written too late.
 const RECORDED_RESTARTS_MAX: usize = 4;
 
-/// With `--time`, the part of it that is kept for the source lines and fixes of failures.
+/// With `--time`, the part of it that is kept for the source lines and fixes of findings.
 const FOLLOW_UP_SHARE: u32 = 5;
 
 pub(super) struct Job<'j, 'a> {
@@ -96,10 +96,10 @@ impl<'j, 'a> Job<'j, 'a> {
         None
     }
 
-    /// When the search must end, so that the failures can still be diagnosed.
+    /// When the search must end, so that the findings can still be diagnosed.
     fn end(&self) -> Option<Instant> {
         let context = self.runners[0].testbed.context;
-        let kept = if self.status.has_failure() {
+        let kept = if self.status.needs_follow_up() {
             context.project.time? / FOLLOW_UP_SHARE
         } else {
             Duration::ZERO

@@ -49,8 +49,7 @@ impl<'a> Check<'a> {
             return;
         }
         context.set_status(String::new());
-        let is_cut_short = context.deadline().is_some_and(|end| end <= Instant::now());
-        let repairs = Repairs { needs_recovery: is_cut_short, is_cold: false };
+        let repairs = Repairs { needs_recovery: context.is_time_up(), is_cold: false };
         let mut repairs = vec![repairs; self.runners.len()];
         if self.study_locks(&mut repairs, stop).await {
             let located = unless_stopped(stop, Box::pin(self.locate_locks(&mut repairs))).await;

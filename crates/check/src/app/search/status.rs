@@ -6,6 +6,7 @@ use locklab_report::counted;
 use tokio::time::{Duration, Instant};
 
 use crate::app::{
+    model::verdict::Severity,
     results::pair_result::PairResult,
     search::turns::{Turn, Turns},
     testbed::context::Context,
@@ -33,6 +34,7 @@ struct Cost {
     /// How many of its known schedules are left.
     remaining: usize,
     has_ended: bool,
+    has_warning: bool,
 }
 
 pub(super) struct Status<'a> {
@@ -59,8 +61,17 @@ impl<'a> Status<'a> {
         status
     }
 
-    pub(super) fn has_failure(&self) -> bool {
+    /// Whether the search should leave time to diagnose its findings. For a warning, it must not
+    /// end before each pair that a pass needs has run a schedule.
+    pub(super) fn needs_follow_up(&self) -> bool {
+        let costs = self.costs.borrow();
+        let is_recorded = self.context.project.recording.is_some();
+        let allows_pass = |cost: &Cost| {
+            let has_begun = cost.first_schedules + cost.later_schedules > 0;
+            has_begun || cost.has_ended || is_recorded && cost.is_mixed
+        };
         self.failures.get() > 0
+            || costs.iter().any(|cost| cost.has_warning) && costs.iter().all(allows_pass)
     }
 
     pub(super) fn add_failure(&self) {
@@ -81,6 +92,8 @@ impl<'a> Status<'a> {
         }
         cost.remaining = remaining;
         cost.has_ended = turn.end.is_some();
+        let mut findings = turn.result.iter().flat_map(|result| &result.findings);
+        cost.has_warning = findings.any(|finding| finding.severity == Severity::Warning);
         drop(costs);
         self.show();
     }

@@ -133,10 +133,14 @@ impl<'a> Context<'a> {
         self.deadline.get()
     }
 
+    pub(crate) fn is_time_up(&self) -> bool {
+        self.deadline().is_some_and(|deadline| deadline <= Instant::now())
+    }
+
     /// `None` if the time is up first.
     pub(crate) async fn within_time<T>(&self, work: impl Future<Output = T>) -> Option<T> {
         match self.deadline() {
-            Some(deadline) if deadline <= Instant::now() => None,
+            _ if self.is_time_up() => None,
             Some(deadline) => time::timeout_at(deadline, work).await.ok(),
             None => Some(work.await),
         }
