@@ -194,7 +194,7 @@ pub(super) fn facts(check: &CheckResult<'_>, is_pass: bool) -> Vec<Fact> {
         (false, None) => "and the order within a list or a stream",
     };
     add("Not compared", true, Some(format!("{NOT_COMPARED}, {in_redis}")));
-    let mut unchecked = vec!["a third operation", "a third pause"];
+    let mut unchecked = vec!["a third operation", "a third pause", "two requests in one process"];
     unchecked.extend(
         (!project.operations().iter().all(|it| it.is_idempotent))
             .then_some("crashes (see --idempotent)"),

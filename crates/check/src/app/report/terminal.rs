@@ -188,9 +188,15 @@ impl Writer {
                 "schedule",
                 "schedules",
             );
+            let mut failed = content.pairs.iter().filter(|it| it.result == Conclusion::Fail);
+            let left_out = if failed.any(|it| it.two_pauses.left_out > 0) {
+                " Schedules with two pauses were left out and may show more, so check again after the fix."
+            } else {
+                ""
+            };
             return self.paragraph(
                 0,
-                &format!("Ran {schedules}. --details and --html show every step. To let the check pass with these findings, run it once with --accept."),
+                &format!("Ran {schedules}.{left_out} --details and --html show every step. To let the check pass with these findings, run it once with --accept."),
                 Style::new(),
             );
         }
