@@ -105,7 +105,8 @@ pub(super) async fn admit_retry(deadline: Instant) {
     let pacer = TICKET.try_with(|ticket| ticket.as_ref().map(|it| Arc::clone(&it.0)));
     let Ok(Some(pacer)) = pacer else { return };
     match pacer.is_active() {
-        true => time::timeout_at(deadline, pacer.retries.pass()).await.unwrap_or_default(),
+        // Boxed, so that the future of an acquire needs no room for it.
+        true => Box::pin(time::timeout_at(deadline, pacer.retries.pass())).await.unwrap_or(()),
         false => pacer.retries.wait.record(0.0),
     }
 }

@@ -2,6 +2,7 @@
 
 use std::pin::pin;
 
+use futures_util::future::Either;
 use parking_lot::Mutex;
 use rand::RngExt;
 use tokio::time::{self, Duration, Instant};
@@ -28,7 +29,7 @@ use crate::{
 use locklab_locks::{
     error::BackendError,
     lease::{Acquired, Lease},
-    lock::{Group, Votes, WaitLimit},
+    lock::{Group, Votes},
     name::Name,
     step::Step,
     wait::{RetryOptions, RetryOutcome, RetryPolicy, pacing},
@@ -79,12 +80,12 @@ impl LockedPurchase<'_> {
                 // Pinned, so that it is not copied into the span.
                 let acquired = pin!(self.acquire(item, until, group.as_deref()));
                 let acquired = acquired.instrument(span);
-                let lease = match held.is_empty() {
-                    true => acquired.await,
+                let acquired = match held.is_empty() {
+                    true => Either::Left(acquired),
                     // Any delay would lengthen the hold of the earlier locks.
-                    false => pacing::exempt(acquired).await,
+                    false => Either::Right(pacing::exempt(acquired)),
                 };
-                match lease {
+                match acquired.await {
                     Some(lease) => held.push(lease),
                     None => break,
                 }
@@ -240,10 +241,10 @@ impl LockedPurchase<'_> {
         let retry_options = RetryOptions { wait, ..order.patience.clone() };
         let options = &order.lease_options();
         let last_attempt = &Mutex::new(LastAttempt::default());
-        let attempt = |limit| async move {
+        let attempt = |limit: Option<_>| async move {
             let mut permit = None;
             // An attempt that waits in the backend's queue would keep its permit from the others.
-            if Option::<WaitLimit<'_>>::is_none(&limit) && attempt_limit::applies_to(order) {
+            if limit.is_none() && attempt_limit::applies_to(order) {
                 // Boxed, so that other purchases need no room for it.
                 match Box::pin(shop.attempt_limits[order.strategy].admit(order, until)).await {
                     Ok(granted) => permit = Some(granted),

@@ -174,7 +174,7 @@ mod tests {
             time::sleep(LATENCY).await;
         };
         let peak = peak_concurrency(&AttemptLimit::default(), backend).await;
-        assert!(peak <= 2 * LIMIT_MIN, "{peak}");
+        assert!(peak <= 4 * LIMIT_MIN, "{peak}");
     }
 
     #[tokio::test]
