@@ -10,7 +10,7 @@ use std::{collections::BTreeMap, str::FromStr, sync::Arc};
 use axum::{
     body::Body,
     extract::State,
-    http::{HeaderMap, HeaderName, HeaderValue, Request},
+    http::{HeaderMap, HeaderName, HeaderValue, Request, StatusCode},
     response::{IntoResponse, Response},
 };
 use opentelemetry_http::HeaderExtractor;
@@ -130,7 +130,7 @@ pub async fn purchase(
     request: Request<Body>,
 ) -> Result<Response, Problem> {
     let in_flight = spawn_purchase(&app, request).await?;
-    in_flight.purchase.await.unwrap_or_else(|error| {
+    let reply = in_flight.purchase.await.unwrap_or_else(|error| {
         if error.is_cancelled() {
             return Err(Problem::draining("the server shut down during the purchase"));
         }
@@ -138,7 +138,11 @@ pub async fn purchase(
         tracing::error!(%error, lock, product = %in_flight.product, "purchase task panicked");
         app.shop.metrics().strategies[in_flight.strategy].purchases[Outcome::Error].increment(1);
         Err(Problem::internal("the purchase failed; see the server log"))
-    })
+    });
+    if reply.as_ref().is_err_and(|problem| problem.status() == StatusCode::TOO_MANY_REQUESTS) {
+        app.rejection_delay.wait().await;
+    }
+    reply
 }
 
 /// Buys units of a product. This route accepts GET so that you can paste its URL into a browser.

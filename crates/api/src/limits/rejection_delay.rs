@@ -18,15 +18,15 @@ pub struct RejectionDelay {
 impl RejectionDelay {
     /// Waits until a rejection may be sent.
     pub(crate) async fn wait(&self) {
-        let others = self.pending.fetch_add(1, Ordering::Relaxed);
-        let _pending = Pending(&self.pending);
-        time::sleep((DELAY_PER_REJECTION * others).min(DELAY_MAX)).await;
+        let pending = self.pending.fetch_add(1, Ordering::Relaxed) + 1;
+        let _guard = PendingGuard(&self.pending);
+        time::sleep((DELAY_PER_REJECTION * pending).min(DELAY_MAX)).await;
     }
 }
 
-struct Pending<'a>(&'a AtomicU32);
+struct PendingGuard<'a>(&'a AtomicU32);
 
-impl Drop for Pending<'_> {
+impl Drop for PendingGuard<'_> {
     fn drop(&mut self) {
         self.0.fetch_sub(1, Ordering::Relaxed);
     }
@@ -49,9 +49,9 @@ mod tests {
         };
         let mut disconnected: Vec<_> = (0..100).map(|_| Box::pin(delay.wait())).collect();
         disconnected.iter_mut().for_each(|rejection| _ = rejection.now_or_never());
-        assert!(timed().await > Duration::ZERO);
+        assert!(timed().await > 100 * DELAY_PER_REJECTION);
         drop(disconnected);
-        assert_eq!(timed().await, Duration::ZERO);
+        assert_eq!(timed().await, Duration::from_millis(1), "the resolution of timers");
         let flood = join_all((0..5_000).map(|_| timed())).await;
         assert_eq!(flood.into_iter().max(), Some(DELAY_MAX));
     }
