@@ -43,9 +43,13 @@ async fn tolerates_a_minority_of_nodes_down() {
     let backends = Backends::with_dedicated_redlock().await;
     let server = backends.server(&["--redlock-timeout", MEDIUM_TIMEOUT]);
     server.reset("p", 1_000).await;
+    // A node that is down at a release may keep its vote until the TTL, so these sales are of
+    // another product.
+    server.reset("q", 2).await;
     let buy = "/purchase?product=p&lock=redlock&ttl=60s";
     let sells = async |votes: Value| {
-        assert_eq!(server.post(buy).await.assert_outcome("sold").json["votes"], votes);
+        let reply = server.post("/purchase?product=q&lock=redlock&ttl=60s").await;
+        assert_eq!(reply.assert_outcome("sold").json["votes"], votes);
     };
     server.wait_for_voters(5).await;
     sells(json!({"granted": 5, "refused": 0, "failed": 0})).await;
@@ -68,7 +72,8 @@ async fn tolerates_a_minority_of_nodes_down() {
     .await;
     server.wait_until_unavailable("redlock").await;
     assert_eq!(server.get("/readyz").await.status, 200, "the stock is there");
-    assert_eq!(server.audit("p").await["sold"], 2);
+    assert_eq!(server.audit("q").await["sold"], 2);
+    assert_eq!(server.audit("p").await["sold"], 0);
 
     backends.nodes[..3].iter().for_each(Redis::wake);
     server.wait_for_voters(5).await;
