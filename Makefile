@@ -211,6 +211,10 @@ bench-instructions: install-bench ## count the instructions and cache misses of 
 	$(BENCH_TOOLS)
 	benches/instructions target/$(PROFILE)/locklab
 
+bench-overload: install-backends install-bench build ## measure sales from 1 to 9,000 connections, for docs/overload.md
+	python3 benches/overload.py target/release/locklab >target/overload.md
+	cargo run --quiet --locked --bin fill docs/overload.md <target/overload.md
+
 bench-locks: install-backends install-bench ## compare the cost of the distributed locks
 	$(BENCH_TOOLS)
 	benches/locks
@@ -229,4 +233,4 @@ bench-scaling: install-backends ## find each strategy's bottleneck, and compare 
   test-client-cases test-kind-cases test-other-cases test-files case record-case test-current-cases test-nemesis \
   test-packages test-sql-parser lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check \
   test-image nemesis packages soak fuzz docs bench bench-real-bugs bench-instructions bench-locks bench-databases \
-  bench-scaling test-release-features
+  bench-overload bench-scaling test-release-features

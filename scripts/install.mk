@@ -110,6 +110,9 @@ install-check:
 
 # The languages, libraries and applications that only the daily tests run.
 install-examples:
+	@scripts/need wrk wrk
+	@scripts/need hey hey
+	@scripts/need ab apache2-utils
 	@scripts/need ruby ruby
 	@ruby -e 'require "redis"' 2>/dev/null || scripts/need - ruby-redis
 	@scripts/need go golang-go

@@ -3,6 +3,7 @@
 mod api;
 mod bad_input;
 mod client_disconnect;
+mod heavy_load;
 mod lock_holders;
 mod openapi;
 mod overload;

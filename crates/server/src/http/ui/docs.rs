@@ -108,6 +108,7 @@ topics! {
         "benchmarks.md": "Throughput, latency and recovery time.",
         "http.md": "Purchases, retry policies, outcomes and the audit.",
         "running.md": "Flags, multiple processes, Docker, Kubernetes and limits.",
+        "overload.md": "Load Locklab with wrk, hey or ab, and see whether it is the bottleneck.",
         "servers.md": "Redis, PostgreSQL, MySQL, etcd and ZooKeeper.",
         "metrics.md": "Prometheus metrics and Grafana dashboards.",
         "alerts.md": "The cause and fix of each alert.",
