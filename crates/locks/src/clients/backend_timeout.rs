@@ -5,8 +5,9 @@
 //! command is still unsent, or its reply is waiting in the socket. A healthy backend would then
 //! look down. So the timeout is split into intervals, and one whose timer fires late is repeated.
 
-use std::pin::pin;
+use std::{convert::Infallible, future::pending};
 
+use futures_util::{FutureExt, future::try_join};
 use tokio::time::{self, Duration, Instant, error::Elapsed};
 
 use crate::duration::TIME_MAX;
@@ -20,20 +21,24 @@ const TOLERANCE_MIN: Duration = Duration::from_millis(5);
 
 /// Like [`time::timeout`], but extended by the time for which this process could not run the task.
 /// Without such delays, it expires after exactly `limit`.
-pub(super) async fn backend_timeout<F: Future>(
+pub(super) fn backend_timeout<F: Future>(
     limit: Duration,
     future: F,
-) -> Result<F::Output, Elapsed> {
+) -> impl Future<Output = Result<F::Output, Elapsed>> {
+    // `try_join` ends at the first `Err`, and polls in order. Unlike an async function, it stores
+    // `future` only once, which matters for the large futures that open connections.
+    let completed = future.map(|output| Err::<Infallible, _>(Ok(output)));
+    let expired = expiry(limit).map(|elapsed| Err::<Infallible, _>(Err(elapsed)));
+    try_join(completed, expired).map(|Err(result)| result)
+}
+
+async fn expiry(limit: Duration) -> Elapsed {
     let interval = limit.min(TIME_MAX) / INTERVALS;
-    let mut future = pin!(future);
     let mut due = Instant::now() + interval;
     let mut intervals_left = INTERVALS;
     let mut repeats_left = REPEATS_MAX;
     loop {
-        let elapsed = match time::timeout_at(due, &mut future).await {
-            Ok(output) => return Ok(output),
-            Err(elapsed) => elapsed,
-        };
+        let Err(elapsed) = time::timeout_at(due, pending::<Infallible>()).await;
         let is_late = due.elapsed() > TOLERANCE_MIN.max(interval / 2);
         if is_late && repeats_left > 0 {
             repeats_left -= 1;
@@ -42,16 +47,14 @@ pub(super) async fn backend_timeout<F: Future>(
             intervals_left -= 1;
             due += interval;
         } else {
-            return Err(elapsed);
+            return elapsed;
         }
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use std::future::pending;
-
-    use futures_util::FutureExt;
+    use std::pin::pin;
 
     use super::*;
 
@@ -85,6 +88,13 @@ mod tests {
             pauses += 1;
         }
         assert_eq!(pauses, REPEATS_MAX + 1);
+    }
+
+    #[test]
+    fn future_is_stored_once() {
+        const SIZE: usize = 10_000;
+        let large = std::future::ready([0_u8; SIZE]).map(drop);
+        assert!(size_of_val(&backend_timeout(LIMIT, large)) < SIZE + 1_000);
     }
 
     #[tokio::test(start_paused = true)]
