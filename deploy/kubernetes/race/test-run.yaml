@@ -101,6 +101,7 @@ spec:
                   - {key: run.js, path: lib/run.js}
                   - {key: sale-rule.js, path: lib/sale-rule.js}
                   - {key: sales-count.js, path: lib/sales-count.js}
+                  - {key: scheduler.js, path: lib/scheduler.js}
                   - {key: start.js, path: lib/start.js}
                   - {key: strategies.js, path: lib/strategies.js}
                   - {key: summary.js, path: lib/summary.js}
