@@ -20,8 +20,8 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
-ROUNDS = int(os.environ.get("ROUNDS", 3))
-SECONDS = int(os.environ.get("SECONDS_EACH", 4))
+ROUNDS = int(os.environ.get("ROUNDS", "3"))
+SECONDS = int(os.environ.get("SECONDS_EACH", "4"))
 # Not measured: the time in which wrk opens its connections.
 WARM_UP_SECONDS = 2
 DRAIN_SECONDS_MAX = 60
