@@ -8,6 +8,8 @@ mod on_release;
 #[doc(hidden)]
 pub mod pacing;
 
+use std::pin::pin;
+
 use async_trait::async_trait;
 use enum_map::Enum;
 use rand::{Rng, RngExt, SeedableRng, rngs::SmallRng};
@@ -124,6 +126,17 @@ impl RetryOptions {
         SmallRng::seed_from_u64(self.seed)
     }
 
+    /// Sleeps for `delay`. An overloaded server may then hold the retry back, at most until
+    /// `deadline`. `None`: the wait was cancelled.
+    async fn back_off(&self, delay: Duration, deadline: Instant) -> Option<()> {
+        // Pinned, so that the future of an acquire has room for it only once.
+        let backoff = pin!(async {
+            time::sleep(delay).await;
+            pacing::admit_retry(deadline).await;
+        });
+        self.gone.run_until_cancelled(backoff).await
+    }
+
     fn retries(&self) -> u32 {
         if self.policy == RetryPolicy::None { 0 } else { self.max_retries }
     }
@@ -203,18 +216,11 @@ pub async fn retry<T, E, F: Future<Output = Result<Option<T>, E>>>(
             return RetryOutcome { result, retries };
         }
         delay = retry_options.delay(retries, delay, rng);
-        let backoff = backoff(delay.min(remaining), deadline);
-        if retry_options.gone.run_until_cancelled(backoff).await.is_none() {
+        if retry_options.back_off(delay.min(remaining), deadline).await.is_none() {
             return RetryOutcome { result, retries };
         }
         retries += 1;
     }
-}
-
-/// Sleeps for `delay`. An overloaded server may then hold the retry back, at most until `deadline`.
-async fn backoff(delay: Duration, deadline: Instant) {
-    time::sleep(delay).await;
-    pacing::admit_retry(deadline).await;
 }
 
 // Former names, kept for compatibility. Do not use them in new code.

@@ -4,7 +4,7 @@ use std::{mem, pin::pin};
 
 use tokio::time::{self, Duration, Instant};
 
-use super::{RetryOptions, RetryOutcome, Waitable, backoff};
+use super::{RetryOptions, RetryOutcome, Waitable};
 use crate::{clients::subscription::Subscription, name::Name};
 
 /// The minimum interval between checks of the holder's remaining TTL.
@@ -53,8 +53,7 @@ pub async fn on_release<T, E, F: Future<Output = Result<Option<T>, E>>>(
             Some(_) => {}
         }
         let remaining = deadline.saturating_duration_since(Instant::now());
-        let pause = backoff(interval.min(remaining), deadline);
-        if retry_options.gone.run_until_cancelled(pause).await.is_none() {
+        if retry_options.back_off(interval.min(remaining), deadline).await.is_none() {
             return outcome;
         }
         outcome = RetryOutcome { result: attempt().await, retries: outcome.retries + 1 };

@@ -240,14 +240,13 @@ impl LockedPurchase<'_> {
         let wait = until.saturating_duration_since(Instant::now());
         let retry_options = RetryOptions { wait, ..order.patience.clone() };
         let options = &order.lease_options();
-        let until = &until;
         let last_attempt = &Mutex::new(LastAttempt::default());
         let attempt = |limit: Option<_>| async move {
             let mut permit = None;
             // An attempt that waits in the backend's queue would keep its permit from the others.
             if limit.is_none() && attempt_limit::applies_to(order) {
                 // Both are boxed, so that other purchases need no room for them.
-                match Box::pin(shop.attempt_limits[order.strategy].admit(order, *until)).await {
+                match Box::pin(shop.attempt_limits[order.strategy].admit(order, until)).await {
                     Ok(granted) => permit = Some(Box::new(granted)),
                     Err(error) => {
                         metrics.attempts[Attempted::of_error(&error)].increment(1);
