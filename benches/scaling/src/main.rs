@@ -70,7 +70,7 @@ async fn validate_model() -> Result<(), Cause> {
         remaining = rest;
         done.extend(group);
     }
-    done.sort_by_key(|it| it.row.id as usize);
+    done.sort_by_key(|it| it.row.key().index());
     tables::publish(&tables::blocks(&done, k6, machine), None)
 }
 

@@ -6,7 +6,7 @@
 use locklab_locks::error::Cause;
 use locklab_shop::{
     measure::sample::median,
-    strategy::{Strategy, StrategyId, details, server::Store},
+    strategy::{Strategy, StrategyId, server::Store},
 };
 use tokio::time::Duration;
 
@@ -61,7 +61,7 @@ pub async fn run(page: Option<&str>) -> Result<(), Cause> {
     for &row in &strategies {
         all.push(Results {
             row,
-            round_trips: details::of(row.id).round_trips,
+            round_trips: row.key().details().round_trips,
             alone: Workload::prepare(near.target(), row, "alone", SINGLE_CLIENT).await?,
             hot: Workload::prepare(near.target(), row, "hot", HOT).await?,
             remote: Workload::prepare(away.target(), row, "away", HOT).await?,
@@ -98,7 +98,7 @@ fn uncontended(all: &[Results], throughputs: &[Estimate]) -> String {
     ranked_table(all, throughputs, &columns, |it| {
         let latencies = [0.5, 0.99].map(|part| figure(it.alone.latency(part)));
         let counts =
-            [it.round_trips, details::of(it.row.id).round_trips_needed].map(|it| it.to_string());
+            [it.round_trips, it.row.key().details().round_trips_needed].map(|it| it.to_string());
         [latencies, counts].concat()
     })
 }
@@ -187,8 +187,8 @@ mod tests {
             let start = format!("| `{}`", row.name);
             // A new strategy has no row until the next `make bench`.
             let Some(line) = PAGE.lines().find(|line| line.starts_with(&start)) else { continue };
-            let actual = details::of(row.id).round_trips;
-            let needed = details::of(row.id).round_trips_needed;
+            let actual = row.key().details().round_trips;
+            let needed = row.key().details().round_trips_needed;
             let end = format!("| {actual} | {needed} |");
             assert!(line.ends_with(&end), "{start} must end with {end}; run `make bench`");
         }

@@ -61,7 +61,7 @@ use locklab_shop::{
     product::Product,
     run_id::{RUN_ID_PATTERN, RUN_ID_VALID},
     stock::idempotency::{IdempotencyKey, KEY_MAX, KEY_VALID},
-    strategy::StrategyId,
+    strategy_key::StrategyKey,
 };
 
 /// The header that makes a purchase safe to retry.
@@ -136,7 +136,7 @@ pub async fn purchase(
         }
         let lock = in_flight.strategy.row().name;
         tracing::error!(%error, lock, product = %in_flight.product, "purchase task panicked");
-        app.shop.metrics().strategies[in_flight.strategy].purchases[Outcome::Error].increment(1);
+        app.shop.metrics().of(in_flight.strategy).purchases[Outcome::Error].increment(1);
         Err(Problem::internal("the purchase failed; see the server log"))
     });
     if reply.as_ref().is_err_and(|problem| problem.status() == StatusCode::TOO_MANY_REQUESTS) {
@@ -164,7 +164,7 @@ pub async fn purchase_by_url(
 /// The handler's view of a purchase in flight. It is dropped if the client disconnects, which
 /// cancels a purchase that is still waiting for its lock.
 struct InFlightPurchase {
-    strategy: StrategyId,
+    strategy: StrategyKey,
     product: Product,
     purchase: JoinHandle<Result<Response, Problem>>,
     _client_guards: (DropGuard, ClientGuard),
@@ -195,8 +195,8 @@ async fn spawn_purchase(
     };
     let method = parts.method.as_str();
     let parent = span::parent(&HeaderExtractor(headers));
-    let span = span::purchase(&purchase_request.order, method, parent);
-    let strategy = purchase_request.order.strategy;
+    let strategy = purchase_request.strategy;
+    let span = span::purchase_under(strategy, &purchase_request.order, method, parent);
     let client_guard = permit.awaited();
     let product = purchase_request.order.items[0].product.clone();
     let cancel_guard = purchase_request.order.patience.gone.clone().drop_guard();
@@ -208,12 +208,16 @@ async fn spawn_purchase(
             Some(idempotency_key) => {
                 task_app
                     .shop
-                    .purchase_idempotent(&mut purchase_request.order, idempotency_key)
+                    .purchase_idempotent_under(
+                        strategy,
+                        &mut purchase_request.order,
+                        idempotency_key,
+                    )
                     .await
             }
-            None => task_app.shop.purchase(&purchase_request.order).await,
+            None => task_app.shop.purchase_under(strategy, &purchase_request.order).await,
         };
-        task_app.log.note(&purchase_request.order, &receipt);
+        task_app.log.note_under(strategy, &purchase_request.order, &receipt);
         span::end(&receipt);
         drop((in_flight, permit));
         let reply = purchase_request.reply(&task_app, receipt);
@@ -235,6 +239,7 @@ async fn spawn_purchase(
 
 /// A parsed purchase request.
 struct PurchaseRequest {
+    strategy: StrategyKey,
     order: Order,
     is_cart: bool,
     strict: bool,
@@ -259,7 +264,7 @@ impl PurchaseRequest {
             items,
             key: None,
             run_id: header(headers, RUN_ID, RUN_ID_VALID)?,
-            strategy,
+            strategy: strategy.base(),
             elsewhere: None,
             delay: fields.take_or_default(&DELAY)?.0,
             ttl: ttl(fields, app, strategy)?,
@@ -268,7 +273,7 @@ impl PurchaseRequest {
             faults: faults(fields, app, headers, strategy)?,
         };
         let strict = fields.take_or_default(&STRICT)?;
-        Ok(Self { order, is_cart, strict, understood })
+        Ok(Self { strategy, order, is_cart, strict, understood })
     }
 
     /// Builds the response from the order's receipt.
@@ -279,13 +284,13 @@ impl PurchaseRequest {
             app.http.shed[Shed::QueueFull].increment(1);
         }
         if is_shed || status.is_server_error() {
-            let problem = Problem::failed_purchase(self.order.strategy, &receipt);
-            let is_configured = app.backends.has(self.order.strategy.row());
+            let problem = Problem::failed_purchase(self.strategy, &receipt);
+            let is_configured = app.backends.has(self.strategy.row());
             return Err(if is_configured { problem } else { problem.permanent() });
         }
         let is_replayed = receipt.repeated;
         let timing = server_timing(&receipt);
-        let mut reply = PurchaseReply::new(&self.order, self.is_cart, receipt);
+        let mut reply = PurchaseReply::new(self.strategy, &self.order, self.is_cart, receipt);
         reply.understood = self.understood;
         let mut response = (status, Json(reply)).into_response();
         if is_replayed {
@@ -315,7 +320,7 @@ fn faults(
     fields: &mut Fields,
     app: &ApiState,
     headers: &HeaderMap,
-    strategy: StrategyId,
+    strategy: StrategyKey,
 ) -> Result<Faults, Problem> {
     let faults: Vec<Fault> = fields.take_all(&FAULT)?;
     let mistake = mistake(fields, strategy)?;

@@ -7,7 +7,11 @@ use enum_map::EnumMap;
 use strum::VariantArray;
 
 use locklab_locks::{clients::metrics as clients, fault, metrics::Definition, mistake::Mistake};
-use locklab_shop::{metrics::definitions as def, outcome::Outcome, strategy::StrategyId};
+use locklab_shop::{
+    metrics::definitions as def,
+    outcome::Outcome,
+    strategy_key::{StrategyKey, StrategyMap},
+};
 
 /// Puts the value of a series where it belongs.
 type Read<T> = fn(&mut T, &Labels<'_>, f64);
@@ -220,7 +224,7 @@ impl Load {
 
 #[derive(Debug, Clone, Default)]
 pub struct Scrape {
-    pub strategies: EnumMap<StrategyId, Counts>,
+    pub strategies: StrategyMap<Counts>,
     pub load: Load,
     pub resets: f64,
     /// Leases that were revoked.
@@ -248,7 +252,7 @@ impl Scrape {
                 continue;
             };
             for (labels, value) in series(name, metric) {
-                if let Ok(id) = labels.get("lock").parse::<StrategyId>() {
+                if let Ok(id) = labels.get("lock").parse::<StrategyKey>() {
                     read(&mut reading.strategies[id], &labels, value);
                 }
             }
@@ -257,10 +261,10 @@ impl Scrape {
     }
 
     /// What was counted since an earlier reading, for each strategy for which anything was.
-    pub fn since(&self, before: &Self) -> Vec<(StrategyId, Counts)> {
+    pub fn since(&self, before: &Self) -> Vec<(StrategyKey, Counts)> {
         let mut since = self.strategies.clone();
-        since.iter_mut().for_each(|(id, counts)| counts.add(&before.strategies[id], -1.0));
-        since.into_iter().filter(|(_, counts)| !counts.is_empty()).collect()
+        before.strategies.entries().for_each(|(id, counts)| since[id].add(counts, -1.0));
+        since.into_entries().filter(|(_, counts)| !counts.is_empty()).collect()
     }
 }
 
@@ -294,6 +298,7 @@ impl<'a> Labels<'a> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use locklab_shop::strategy::StrategyId;
     use locklab_shop::{metrics::exporter::Exporter, shop::metrics::ShopMetrics};
 
     #[test]
@@ -309,7 +314,8 @@ mod tests {
         metrics.reset();
         let after = Scrape::of(&exporter.render_overview());
         let since = after.since(&before);
-        let [(StrategyId::Safe, counts)] = &since[..] else { panic!("{since:?}") };
+        let [(strategy, counts)] = &since[..] else { panic!("{since:?}") };
+        assert_eq!(*strategy, StrategyId::Safe);
         assert_eq!((counts.purchases[Outcome::Sold], counts.all()), (2.0, 3.0));
         assert_eq!((before.resets, after.resets), (0.0, 1.0));
         let p50 = counts.hold.quantile(0.5).unwrap();

@@ -14,6 +14,7 @@ mod environment;
 mod failover;
 mod flag_names;
 mod leader;
+mod lock_flag;
 mod man_pages;
 mod nemesis;
 mod output;

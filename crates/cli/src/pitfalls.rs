@@ -7,7 +7,7 @@ use clap::{
 use tokio::time::Duration;
 
 use super::{parsers::ttl, race::RunArgs};
-use locklab_shop::strategy::{StrategyId, server::Backend};
+use locklab_shop::strategy::StrategyId;
 
 /// Show the two bugs of a lock made of SETNX, EXPIRE and DEL
 ///
@@ -42,9 +42,7 @@ impl PitfallsArgs {
     /// Whether the strategy's lock is a key in Redis.
     #[must_use]
     pub fn supports(strategy: StrategyId) -> bool {
-        let row = strategy.row();
-        let places = [Backend::Redis, Backend::Redlock].map(<&str>::from);
-        row.has_lock() && places.contains(&row.lock_place())
+        strategy.row().has_redis_lock()
     }
 }
 

@@ -10,6 +10,7 @@ use strum::VariantArray;
 use tokio::time::Duration;
 
 use super::{
+    config::Config,
     output::OutputArgs,
     parsers::{
         each_once, mistake, policy, processes, random, seed, strategy, ttl, units, work,
@@ -17,7 +18,7 @@ use super::{
     },
 };
 use locklab_locks::{mistake::Mistake, wait::RetryPolicy};
-use locklab_shop::{number, strategy::StrategyId};
+use locklab_shop::{number, strategy::StrategyId, strategy_key::StrategyKey};
 
 /// The largest number of buyers in a race.
 const BUYERS_MAX: u32 = 2_000;
@@ -124,6 +125,16 @@ impl OversellArgs {
     pub fn locks(&self) -> Vec<StrategyId> {
         // This keeps the order of the list of strategies, and drops repetitions.
         StrategyId::all().filter(|id| self.all || self.lock.contains(id)).collect()
+    }
+
+    /// Like [`Self::locks`], for any strategy. Internal to Locklab.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn strategies(&self, config: &Config) -> Vec<StrategyKey> {
+        let mut strategies =
+            config.strategies(if self.all { StrategyId::VARIANTS } else { &self.lock });
+        strategies.sort_by_key(|strategy| strategy.index());
+        strategies
     }
 }
 

@@ -138,7 +138,8 @@ async fn report(
         return Ok((Report { answer, parts, ..Report::new("advise") }, None));
     }
 
-    let harness = match Harness::open(config, needed, compare::records(measurements::RACE)).await {
+    let needed = Vec::from_iter(needed.iter().copied().map(Into::into));
+    let harness = match Harness::open(config, &needed, compare::records(measurements::RACE)).await {
         Ok(harness) => harness,
         Err(error) if error.exit() == EXIT_USAGE => return Err(error),
         // The advice does not depend on the tests.

@@ -54,7 +54,7 @@ enum OrderOutcome {
 }
 
 pub async fn run(config: &Config, args: &ChargeArgs) -> Result<Report, ScenarioError> {
-    let harness = Harness::open(config, &STORES, 0).await?;
+    let harness = Harness::open(config, &STORES.map(Into::into), 0).await?;
     let mut report = harness.report("charge", Some(args.seed)).await;
     let bar = Progress::spinner("Reserving and charging");
     let parts = join_all(STORES.map(async |id| {
@@ -65,7 +65,7 @@ pub async fn run(config: &Config, args: &ChargeArgs) -> Result<Report, ScenarioE
             store.name(),
             args.concurrency
         ));
-        if harness.allows(id, &mut part, "every unit is paid for or back in stock")
+        if harness.allows(id.into(), &mut part, "every unit is paid for or back in stock")
             && let Err(error) = run_store(&harness, store, args, &mut part).await
         {
             part.unknown("the scenario runs to completion", error);

@@ -61,7 +61,7 @@ pub async fn run(config: &Config, args: &ChooseTtlArgs) -> Result<Report, Scenar
     // Nothing is recorded in the history, because the receipts have all that is needed.
     let mut config = config.clone();
     config.history = 0;
-    let harness = Harness::open(&config, &[args.lock], 0).await?;
+    let harness = Harness::open(&config, &[config.strategy(args.lock)], 0).await?;
     let mut report = harness.report("choose-ttl", Some(args.seed)).await;
     let chosen = choose(&harness, args, &source).await;
     harness.close().await;
@@ -75,7 +75,7 @@ async fn choose(
     args: &ChooseTtlArgs,
     source: &Source,
 ) -> Result<(String, Vec<Part>), ScenarioError> {
-    let lock = args.lock;
+    let lock = harness.config.strategy(args.lock);
     let mut rng = SmallRng::seed_from_u64(args.seed);
     harness.need(lock)?;
     let (samples, mut part) = match source {
@@ -145,14 +145,15 @@ async fn given(
     let mut part = Part::new(format!("Lock hold time (samples: {})", holds.millis.len()));
     part.measure("hold time", "ms", holds.millis.clone());
     // Measure the overhead. Imported hold times already include it, so it must not be added again.
+    let lock = harness.config.strategy(args.lock);
     let works = [Duration::from_millis(1); ADDED_SAMPLES];
-    let purchases = workloads::measure(harness, args.lock, &works, ADDED_BUYERS).await?;
+    let purchases = workloads::measure(harness, lock, &works, ADDED_BUYERS).await?;
     let added: Vec<f64> = purchases.iter().map(|it| it.held_ms - it.work_ms).collect();
     let median = sample::median(&added);
     part.measure("purchase overhead on this machine", "ms", added);
     let cap = millis(WORK_CAP);
     let works = holds.sorted.iter().map(|hold| (hold - median).clamp(0.0, cap)).collect();
-    Ok((Samples::new(args, holds.sorted.clone(), works), part))
+    Ok((Samples::new(args, lock, holds.sorted.clone(), works), part))
 }
 
 /// Builds the samples by measuring purchases with this work.
@@ -161,9 +162,10 @@ async fn measured(
     args: &ChooseTtlArgs,
     works: Vec<Duration>,
 ) -> Result<(Samples, Part), ScenarioError> {
-    let name = args.lock.row().name;
+    let lock = harness.config.strategy(args.lock);
+    let name = lock.row().name;
     let _spinner = Progress::spinner(format!("Measuring {} purchases with `{name}`", args.samples));
-    let purchases = workloads::measure(harness, args.lock, &works, args.concurrency).await?;
+    let purchases = workloads::measure(harness, lock, &works, args.concurrency).await?;
     if purchases.is_empty() {
         return Err(ScenarioError::NotMeasured(STOPPED.to_owned()));
     }
@@ -179,7 +181,7 @@ async fn measured(
     part.measure("hold time", "ms", holds.clone());
     holds.sort_by(f64::total_cmp);
     works.sort_by(f64::total_cmp);
-    Ok((Samples::new(args, holds, works), part))
+    Ok((Samples::new(args, lock, holds, works), part))
 }
 
 /// The TTLs to test. The first is the control: most purchases exceed it.

@@ -14,10 +14,10 @@ use super::{Harness, Progress, ScenarioError, harness::race};
 use locklab_cli::{CompareArgs, Config, each_once};
 use locklab_locks::wait::RetryPolicy;
 use locklab_report::{Part, Report};
-use locklab_shop::strategy::StrategyId;
+use locklab_shop::strategy_key::StrategyKey;
 
 pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, ScenarioError> {
-    let locks = each_once(&args.lock);
+    let locks = config.strategies(&args.lock);
     let policies = each_once(&args.retry);
     let seed = args.seed;
     let load = Load {
@@ -78,7 +78,7 @@ pub fn records(duration: Duration) -> u32 {
 /// Runs one purchase per client, to open connections before measuring.
 pub async fn warm_up(
     harness: &Harness,
-    lock: StrategyId,
+    lock: StrategyKey,
     load: &Load,
 ) -> Result<(), ScenarioError> {
     let cell = Cell { lock, policy: RetryPolicy::Fixed };
@@ -93,7 +93,7 @@ async fn measure(
     load: &Load,
     (runs, seed): (u32, u64),
     mut cells: Vec<Cell>,
-) -> (Vec<Sample>, Vec<(StrategyId, String)>) {
+) -> (Vec<Sample>, Vec<(StrategyKey, String)>) {
     let mut samples = Vec::new();
     let mut failures = Vec::new();
     let mut rng = SmallRng::seed_from_u64(seed);
@@ -116,6 +116,6 @@ async fn measure(
     (samples, failures)
 }
 
-pub fn title(lock: StrategyId, load: &Load) -> String {
+pub fn title(lock: StrategyKey, load: &Load) -> String {
     format!("{}: {}", lock.row().name, load.describe())
 }

@@ -9,10 +9,13 @@ use tokio::time::Duration;
 
 use self::{killed_holder::kill, ttl_edge::run_ttl_edge};
 use super::{RunContext, ScenarioError, harness::final_state::describe_outcome};
-use locklab_cli::{CrashArgs, each_once};
+use locklab_cli::CrashArgs;
 use locklab_locks::step::Step;
 use locklab_report::{Part, Report, RunEntry};
-use locklab_shop::strategy::{Expected, Family, StrategyId, server::Backend};
+use locklab_shop::{
+    strategy::{Expected, Family, server::Backend},
+    strategy_key::StrategyKey,
+};
 
 /// How much longer than the TTL the next buyer waits, because sessions expire late.
 const SLACK: Duration = Duration::from_secs(15);
@@ -33,7 +36,7 @@ enum ReleasedBy {
 }
 
 impl ReleasedBy {
-    fn of(strategy: StrategyId) -> Self {
+    fn of(strategy: StrategyKey) -> Self {
         let row = strategy.row();
         match row.expected {
             Expected::Oversells | Expected::ExactOnOneServer => Self::NotHeld,
@@ -49,9 +52,10 @@ impl ReleasedBy {
 
 pub async fn run(context: &RunContext, args: &CrashArgs) -> Result<Report, ScenarioError> {
     let CrashArgs { ttl, work, ttl_edge, .. } = *args;
+    let locks = context.config.strategies(&args.lock);
     let settings = ("crash", RECORDS, Some(args.run.seed));
     context
-        .run_per_strategy(settings, &each_once(&args.lock), async |harness, lock, progress| {
+        .run_per_strategy(settings, &locks, async |harness, lock, progress| {
             let name = lock.row().name;
             let what = if ttl_edge { "Slowing down" } else { "Killing" };
             progress.set_message(format!("{what} a buyer that uses `{name}`"));

@@ -19,7 +19,7 @@ use super::{
         schedule::Schedule,
     },
 };
-use locklab_cli::{DeadlockArgs, each_once};
+use locklab_cli::DeadlockArgs;
 use locklab_locks::{
     fault::{Action, Fault},
     step::Step,
@@ -30,7 +30,8 @@ use locklab_shop::{
     outcome::Outcome,
     product::{Item, Product},
     stock::ledger::Tally,
-    strategy::{Expected, Family, StrategyId},
+    strategy::{Expected, Family},
+    strategy_key::StrategyKey,
 };
 
 /// A pause before each lock, so that every process has its first lock when it asks for the second.
@@ -56,7 +57,7 @@ enum DeadlockBreaker {
 }
 
 impl DeadlockBreaker {
-    fn of(strategy: StrategyId) -> Self {
+    fn of(strategy: StrategyKey) -> Self {
         let row = strategy.row();
         match (row.family, row.expected) {
             (Family::LockFree, _) if row.locks_rows() => Self::Database,
@@ -69,7 +70,7 @@ impl DeadlockBreaker {
 }
 
 pub async fn run(context: &RunContext, args: &DeadlockArgs) -> Result<Report, ScenarioError> {
-    let locks = each_once(&args.lock);
+    let locks = context.config.strategies(&args.lock);
     let order = match args.processes {
         _ if args.mitigate => "in sorted order",
         0..=2 => "in opposite order",
@@ -114,7 +115,7 @@ pub async fn run(context: &RunContext, args: &DeadlockArgs) -> Result<Report, Sc
 async fn run_cycle(
     harness: &Harness,
     args: &DeadlockArgs,
-    (lock, number): (StrategyId, u32),
+    (lock, number): (StrategyKey, u32),
     seed: u64,
     part: &mut Part,
 ) -> Result<Run, ScenarioError> {
@@ -178,7 +179,7 @@ fn sum_tallies(tallies: impl Iterator<Item = Tally>) -> Tally {
 async fn run_buyers(
     harness: &Harness,
     args: &DeadlockArgs,
-    lock: StrategyId,
+    lock: StrategyKey,
     seed: u64,
 ) -> Result<(Vec<RunEntry>, Vec<FinalState>), ScenarioError> {
     let base = harness::product("deadlock", lock)?;
@@ -198,7 +199,7 @@ async fn run_buyers(
 }
 
 /// The delay that a race tolerates.
-fn margin(args: &DeadlockArgs, lock: StrategyId) -> Duration {
+fn margin(args: &DeadlockArgs, lock: StrategyKey) -> Duration {
     match DeadlockBreaker::of(lock) {
         // A process may hold its first lock while all the others take their turns.
         DeadlockBreaker::Lease if args.mitigate => {
@@ -212,7 +213,7 @@ fn margin(args: &DeadlockArgs, lock: StrategyId) -> Duration {
 /// How the race missed its schedule, if it did.
 fn inconclusive_reason(
     args: &DeadlockArgs,
-    lock: StrategyId,
+    lock: StrategyKey,
     entries: &[RunEntry],
     is_cycle: bool,
 ) -> Option<&'static str> {
@@ -239,7 +240,7 @@ fn rolled_back(entries: &[RunEntry]) -> usize {
 }
 
 /// The order of a buyer: its own product, and that of its neighbour.
-fn plan(args: &DeadlockArgs, lock: StrategyId, products: &[Product], buyer: u32) -> Plan {
+fn plan(args: &DeadlockArgs, lock: StrategyKey, products: &[Product], buyer: u32) -> Plan {
     let index = buyer as usize;
     let two = [&products[index], &products[(index + 1) % products.len()]];
     let mut items = two.map(|product| Item { product: product.clone(), quantity: 1 }).to_vec();
@@ -248,8 +249,9 @@ fn plan(args: &DeadlockArgs, lock: StrategyId, products: &[Product], buyer: u32)
     }
     let ttl = args.ttl;
     let retry = holder_process::fixed_retry(BASE, WAIT.0 * args.ttl + WAIT.1);
-    let order = Order::of(lock, products[index].clone());
-    let mut plan = Plan::new(buyer, Order { items, delay: WORK, ttl, patience: retry, ..order });
+    let order = Order::of(lock.base(), products[index].clone());
+    let mut plan =
+        Plan::new(buyer, lock, Order { items, delay: WORK, ttl, patience: retry, ..order });
     let step = holder_process::first_supported_step(
         lock,
         &[Step::Acquire, Step::LockRow, Step::Read, Step::Take],
@@ -276,7 +278,7 @@ fn leases_overlap(first: &[(&str, u64, u64)]) -> bool {
 fn judge(
     part: &mut Part,
     args: &DeadlockArgs,
-    lock: StrategyId,
+    lock: StrategyKey,
     entries: &[RunEntry],
     is_cycle: bool,
     schedule: Schedule,

@@ -27,7 +27,7 @@ use locklab_cli::{Config, Embed};
 use locklab_lab::Lab;
 use locklab_locks::token::OwnerToken;
 use locklab_report::{Part, Report, Run};
-use locklab_shop::{backends::version::ServerVersion, product::Product, strategy::StrategyId};
+use locklab_shop::{backends::version::ServerVersion, product::Product, strategy_key::StrategyKey};
 
 /// The timeout for any wait in a scenario.
 pub const STEP_TIMEOUT: Duration = Duration::from_secs(60);
@@ -52,7 +52,7 @@ impl Harness {
     /// of each product.
     pub async fn open(
         config: &Config,
-        strategies: &[StrategyId],
+        strategies: &[StrategyKey],
         records: u32,
     ) -> Result<Self, ScenarioError> {
         let rows = strategies.iter().map(|id| id.row());
@@ -68,9 +68,9 @@ impl Harness {
     }
 
     /// Waits until these strategies can be used. Those without a server are not waited for.
-    async fn until_settled(&self, strategies: &[StrategyId]) {
+    async fn until_settled(&self, strategies: &[StrategyKey]) {
         let backends = self.lab.backends();
-        let is_awaited = |id: &StrategyId| {
+        let is_awaited = |id: &StrategyKey| {
             backends.has(id.row()) && backends.unavailable_reason(id.row()).is_some()
         };
         while strategies.iter().any(is_awaited) {
@@ -87,21 +87,21 @@ impl Harness {
     ///
     /// # Errors
     /// [`ScenarioError::NotMeasured`]: the strategy cannot be used. Includes the cause and the fix.
-    pub fn need(&self, lock: StrategyId) -> Result<(), ScenarioError> {
+    pub fn need(&self, lock: StrategyKey) -> Result<(), ScenarioError> {
         let reason = self.lab.backends().unavailable_reason(lock.row());
         reason.map_or(Ok(()), |reason| Err(ScenarioError::NotMeasured(reason)))
     }
 
     /// Whether a strategy can be used. If it cannot, adds to the part that `claim` could not be
     /// measured, and why.
-    pub fn allows(&self, lock: StrategyId, part: &mut Part, claim: &str) -> bool {
+    pub fn allows(&self, lock: StrategyKey, part: &mut Part, claim: &str) -> bool {
         self.need(lock).map_err(|reason| part.unknown(claim, reason)).is_ok()
     }
 
     /// Like [`Self::allows`], for a strategy that is to run with the TTL of `--ttl`.
     pub fn allows_ttl(
         &self,
-        lock: StrategyId,
+        lock: StrategyKey,
         ttl: Duration,
         part: &mut Part,
         claim: &str,
@@ -114,13 +114,13 @@ impl Harness {
     pub async fn create_product(
         &self,
         scenario: &str,
-        lock: StrategyId,
+        lock: StrategyKey,
         units: u64,
     ) -> Result<Product, ScenarioError> {
         let product = product(scenario, lock)?;
         self.reset_stock(&product, units, lock).await?;
         if let Some(progress_handle) = &self.progress_handle {
-            progress_handle.lock().on_sale = Some((lock, product.clone()));
+            progress_handle.lock().on_sale = Some((lock.base(), product.clone()));
         }
         Ok(product)
     }
@@ -130,12 +130,12 @@ impl Harness {
         &self,
         product: &Product,
         units: u64,
-        lock: StrategyId,
+        lock: StrategyKey,
     ) -> Result<(), ScenarioError> {
         let shop = self.lab.shop();
         let keep = Duration::from_secs(86_400);
         let permit = shop.reset_turn(product).await;
-        Ok(shop.reset_for(&permit, product, units, Some(lock), Some(keep)).await?)
+        Ok(shop.reset_under(Some(lock), &permit, product, units, Some(keep)).await?)
     }
 
     /// Waits for `future`. `None` if the user stops the scenario before.
@@ -166,8 +166,8 @@ impl RunContext {
     pub async fn run_per_strategy(
         &self,
         (scenario, records, seed): (&'static str, u32, Option<u64>),
-        locks: &[StrategyId],
-        run_strategy: impl AsyncFn(&Harness, StrategyId, &Progress) -> (Part, Vec<Run>),
+        locks: &[StrategyKey],
+        run_strategy: impl AsyncFn(&Harness, StrategyKey, &Progress) -> (Part, Vec<Run>),
     ) -> Result<Report, ScenarioError> {
         if self.config.stop.is_cancelled() {
             return Ok(Report::new(scenario));
@@ -202,7 +202,7 @@ impl RunContext {
 ///
 /// # Errors
 /// [`ScenarioError::NotMeasured`]: the TTL is too short. Includes the shortest usable one.
-pub fn need_ttl(lock: StrategyId, ttl: Duration) -> Result<(), ScenarioError> {
+pub fn need_ttl(lock: StrategyKey, ttl: Duration) -> Result<(), ScenarioError> {
     let name = lock.row().name;
     match lock.row().ttl_min() {
         Some((min, reason)) if ttl < min => Err(ScenarioError::NotMeasured(format!(
@@ -213,7 +213,7 @@ pub fn need_ttl(lock: StrategyId, ttl: Duration) -> Result<(), ScenarioError> {
 }
 
 /// A new product with a random name, so that concurrent runs do not collide.
-pub fn product(scenario: &str, lock: StrategyId) -> Result<Product, ScenarioError> {
+pub fn product(scenario: &str, lock: StrategyKey) -> Result<Product, ScenarioError> {
     parse_product(&format!(
         "{scenario}-{}-{}",
         lock.row().name,

@@ -15,7 +15,9 @@ use super::{
 use locklab_cli::LeaderArgs;
 use locklab_locks::wait::{RetryOptions, RetryPolicy};
 use locklab_report::{Part, Report};
-use locklab_shop::{order::Order, product::Product, strategy::StrategyId};
+use locklab_shop::{
+    order::Order, product::Product, strategy::StrategyId, strategy_key::StrategyKey,
+};
 
 /// Units on sale. Each job sells one, so there must be more than any leader can sell.
 const UNITS: u64 = 1_000_000;
@@ -27,7 +29,7 @@ const CAMPAIGN_TIMEOUT: Duration = Duration::from_secs(10);
 const REPORT_TIMEOUT: Duration = Duration::from_secs(4);
 
 pub async fn run(context: &RunContext, args: &LeaderArgs) -> Result<Report, ScenarioError> {
-    let locks: Vec<StrategyId> = args.locks().collect();
+    let locks: Vec<StrategyKey> = args.locks().map(Into::into).collect();
     context
         .run_per_strategy(("leader", RECORDS, None), &locks, async |harness, lock, progress| {
             let mut part = Part::new(title(lock));
@@ -39,7 +41,7 @@ pub async fn run(context: &RunContext, args: &LeaderArgs) -> Result<Report, Scen
         .await
 }
 
-fn title(strategy: StrategyId) -> String {
+fn title(strategy: StrategyKey) -> String {
     let row = strategy.row();
     let backend = <&str>::from(strategy.row().backend);
     let renewed = if strategy == StrategyId::Fenced { " with renewal" } else { "" };
@@ -54,7 +56,7 @@ fn title(strategy: StrategyId) -> String {
 async fn elect(
     harness: &Harness,
     args: &LeaderArgs,
-    lock: StrategyId,
+    lock: StrategyKey,
     progress: &Progress,
     part: &mut Part,
 ) -> Result<(), ScenarioError> {
@@ -95,15 +97,15 @@ async fn elect(
 async fn begin(
     harness: &Harness,
     args: &LeaderArgs,
-    lock: StrategyId,
+    lock: StrategyKey,
 ) -> Result<(Product, Election), ScenarioError> {
     let product = harness.create_product("leader", lock, UNITS).await?;
     let policy = RetryPolicy::Notify;
     let max_retries = u32::MAX;
     let wait = CAMPAIGN_TIMEOUT;
     let retry = RetryOptions { policy, max_retries, wait, ..RetryOptions::default() };
-    let order = Order::of(lock, product.clone());
+    let order = Order::of(lock.base(), product.clone());
     let order = Order { ttl: args.ttl, delay: args.work, patience: retry, ..order };
-    let plan = Plan { leads: true, ..Plan::new(0, order) };
+    let plan = Plan { leads: true, ..Plan::new(0, lock, order) };
     Ok((product, Election::start(harness, plan, args.candidates).await?))
 }

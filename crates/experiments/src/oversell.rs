@@ -26,17 +26,14 @@ use locklab_locks::{
 use locklab_report::{
     Part, Picture, Report, Run, RunEntry, counted, picture::Group, timeline::from_history,
 };
-use locklab_shop::{
-    outcome::Outcome,
-    strategy::{Family, StrategyId},
-};
+use locklab_shop::{outcome::Outcome, strategy::Family, strategy_key::StrategyKey};
 
 const SKIP_ROW_LOCK: Fault = Fault { action: Action::Skip, step: Step::LockRow };
 
 pub async fn run(context: &RunContext, args: &OversellArgs) -> Result<Report, ScenarioError> {
-    let locks = args.locks();
+    let locks = args.strategies(&context.config);
     let has_row_lock =
-        |id: &StrategyId| id.row().family == Family::LockFree && id.row().locks_rows();
+        |id: &StrategyKey| id.row().family == Family::LockFree && id.row().locks_rows();
     if args.skip_row_lock && !locks.iter().all(has_row_lock) {
         let reason = "--skip-row-lock needs --lock=postgres-row or --lock=mysql-row";
         return Err(ScenarioError::Usage(reason.to_owned()));
@@ -73,10 +70,10 @@ pub async fn run(context: &RunContext, args: &OversellArgs) -> Result<Report, Sc
     Ok(report)
 }
 
-fn require_mistake(locks: &[StrategyId], mistake: Mistake) -> Result<(), ScenarioError> {
-    let applies = |id: &StrategyId| id.row().mistakes().any(|it| it == mistake);
+fn require_mistake(locks: &[StrategyKey], mistake: Mistake) -> Result<(), ScenarioError> {
+    let applies = |id: &StrategyKey| id.row().mistakes().any(|it| it == mistake);
     let Some(lock) = locks.iter().find(|id| !applies(id)) else { return Ok(()) };
-    let valid = Vec::from_iter(StrategyId::all().filter(applies).map(|id| id.row().name));
+    let valid = Vec::from_iter(StrategyKey::all().filter(applies).map(|id| id.row().name));
     Err(ScenarioError::Usage(format!(
         "--mistake={} does not apply to --lock={}. Use one of these locks: {}",
         mistake.name(),
@@ -88,7 +85,7 @@ fn require_mistake(locks: &[StrategyId], mistake: Mistake) -> Result<(), Scenari
 async fn sell(
     harness: &Harness,
     args: &OversellArgs,
-    lock: StrategyId,
+    lock: StrategyKey,
     progress: &Progress,
 ) -> (Part, Vec<Run>) {
     let OversellArgs { stock: units, concurrency: buyers, processes, delay: work, ttl, .. } = *args;

@@ -88,7 +88,7 @@ pub async fn run(config: &Config, args: &PartitionArgs) -> Result<Report, Scenar
                     minority, majority, etcd-member or zookeeper-server";
         return Err(ScenarioError::Usage(text.to_owned()));
     }
-    need_ttl(StrategyId::Redlock, args.ttl)?;
+    need_ttl(StrategyId::Redlock.into(), args.ttl)?;
     let mut report = Report::new("partition");
     let servers = Mutex::default();
     let context = Context { config, args, servers: &servers };

@@ -18,14 +18,11 @@ use super::{
         schedule::{Purchases, Schedule},
     },
 };
-use locklab_cli::{PauseArgs, each_once};
+use locklab_cli::PauseArgs;
 use locklab_locks::step::Step;
 use locklab_report::{Part, Picture, Report, Run, RunEntry, counted, timeline::Mark};
 use locklab_shop::{
-    order::Order,
-    outcome::Outcome,
-    product::Product,
-    strategy::{Expected, StrategyId},
+    order::Order, outcome::Outcome, product::Product, strategy::Expected, strategy_key::StrategyKey,
 };
 
 /// How long the holder waits before its write for its process to be stopped.
@@ -53,7 +50,7 @@ enum LateWrite {
 }
 
 impl LateWrite {
-    fn of(strategy: StrategyId) -> Self {
+    fn of(strategy: StrategyKey) -> Self {
         match strategy.row().expected {
             Expected::Oversells
             | Expected::OversellsOrSticks
@@ -80,9 +77,10 @@ impl LateWrite {
 
 pub async fn run(context: &RunContext, args: &PauseArgs) -> Result<Report, ScenarioError> {
     let ttl = args.ttl;
+    let locks = context.config.strategies(&args.lock);
     let settings = ("pause", RECORDS, Some(args.run.seed));
     context
-        .run_per_strategy(settings, &each_once(&args.lock), async |harness, lock, progress| {
+        .run_per_strategy(settings, &locks, async |harness, lock, progress| {
             let name = lock.row().name;
             let title = format!(
                 "{name}: the first buyer is paused just before it writes the stock. The lock TTL \
@@ -107,7 +105,7 @@ pub async fn run(context: &RunContext, args: &PauseArgs) -> Result<Report, Scena
 pub async fn stop(
     harness: &Harness,
     ttl: Duration,
-    lock: StrategyId,
+    lock: StrategyKey,
     number: u32,
     part: &mut Part,
 ) -> Result<Run, ScenarioError> {
@@ -116,8 +114,8 @@ pub async fn stop(
     // The other buyer's work is long enough to be seen in the picture, and shorter than its lease.
     let delay = ttl / 4;
     let retry = holder_process::fixed_retry(BASE, ttl + SLACK);
-    let other = Order { delay, ttl, patience: retry, ..Order::of(lock, product.clone()) };
-    let other = holder_process::buy(harness, Plan::new(1, other)).await;
+    let other = Order { delay, ttl, patience: retry, ..Order::of(lock.base(), product.clone()) };
+    let other = holder_process::buy(harness, Plan::new(1, lock, other)).await;
     let resumed_ns = stale.resume().await?;
     let other = other?;
     let stale = stale.entry().await?;
@@ -141,13 +139,13 @@ pub async fn stop(
 async fn stopped(
     harness: &Harness,
     ttl: Duration,
-    lock: StrategyId,
+    lock: StrategyKey,
 ) -> Result<(Product, Holder, u64), ScenarioError> {
     let step = holder_process::first_supported_step(lock, &[Step::Write, Step::Take])
         .unwrap_or(Step::Write);
     for _ in 0..STOPS_MAX {
         let product = harness.create_product("pause", lock, 1).await?;
-        let plan = Plan::new(0, Order { ttl, ..Order::of(lock, product.clone()) });
+        let plan = Plan::new(0, lock, Order { ttl, ..Order::of(lock.base(), product.clone()) });
         let mut stale = Holder::start(harness, plan, step, PAUSE_DURATION).await?;
         let stopped_ns = stale.signal(Signal::SIGSTOP)?;
         if stopped_ns < stale.began_ns + PAUSE_DURATION.as_nanos() as u64 {
@@ -172,7 +170,7 @@ fn picture(final_state: &FinalState, stale: &RunEntry, done: [(char, u64); 2]) -
 
 fn judge(
     part: &mut Part,
-    lock: StrategyId,
+    lock: StrategyKey,
     stale: &RunEntry,
     other: &RunEntry,
     final_state: &FinalState,

@@ -13,7 +13,7 @@ use locklab_report::{
     Part, Report, Run, RunEntry, Timeline,
     timeline::{Lane, Mark},
 };
-use locklab_shop::{product::Product, strategy::StrategyId};
+use locklab_shop::{product::Product, strategy::StrategyId, strategy_key::StrategyKey};
 
 const RECORDS: u32 = 100;
 const RETRY_DELAY: Duration = Duration::from_millis(10);
@@ -25,7 +25,7 @@ const FIRST: &str = "first buyer";
 #[derive(Clone, Copy)]
 struct Trial<'a> {
     harness: &'a Harness,
-    lock: StrategyId,
+    lock: StrategyKey,
     ttl: Duration,
     product: &'a Product,
     number: u32,
@@ -35,9 +35,10 @@ pub async fn run(context: &RunContext, args: &PitfallsArgs) -> Result<Report, Sc
     let seed = Some(args.run.seed);
     let mut all = Report { seed, ..Report::new(PitfallsArgs::NAME) };
     for pitfall in each_once(&args.parts) {
+        let locks = context.config.strategies(&args.lock);
         let settings = (PitfallsArgs::NAME, RECORDS, seed);
         let report = context
-            .run_per_strategy(settings, &each_once(&args.lock), async |harness, lock, progress| {
+            .run_per_strategy(settings, &locks, async |harness, lock, progress| {
                 let pitfall_name = locklab_cli::name(&pitfall);
                 progress.set_message(format!("Running {pitfall_name} with `{}`", lock.row().name));
                 run_part(harness, args, pitfall, lock).await
@@ -57,7 +58,7 @@ async fn run_part(
     harness: &Harness,
     args: &PitfallsArgs,
     pitfall: Pitfall,
-    lock: StrategyId,
+    lock: StrategyKey,
 ) -> (Part, Vec<Run>) {
     let ttl = args.ttl;
     let (fault, units) = match pitfall {
@@ -85,7 +86,7 @@ async fn run_part(
         });
         runs.extend(run.await.and_then(|it| part.known(it)).flatten());
         // Also after a signal: a lock without a TTL would stay in the user's Redis forever.
-        if let Some(manager) = harness.lab.shop().lock_manager(lock) {
+        if let Some(manager) = harness.lab.shop().lock_manager_under(lock) {
             part.known(manager.lock().clear(&product).await);
         }
     }
@@ -99,7 +100,7 @@ impl Trial<'_> {
 
     /// Asks Redis who holds the lock, and for how long.
     async fn holder(self) -> Result<Option<Holder>, ScenarioError> {
-        let manager = self.harness.lab.shop().lock_manager(self.lock);
+        let manager = self.harness.lab.shop().lock_manager_under(self.lock);
         let Some(holders) = manager.and_then(|it| it.lock().holders()) else {
             return Err(ScenarioError::NotMeasured("the lock cannot be inspected".to_owned()));
         };

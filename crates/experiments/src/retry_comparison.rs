@@ -17,7 +17,7 @@ use locklab_report::{
     picture::{Curve, Curves, Group},
     summary::Summary,
 };
-use locklab_shop::measure::sample;
+use locklab_shop::{measure::sample, strategy_key::StrategyKey};
 
 /// The first delay before a retry.
 const BASE: Duration = Duration::from_millis(100);
@@ -30,10 +30,11 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioEr
     if config.stop.is_cancelled() {
         return Ok(Report::new("retry"));
     }
-    let harness = Harness::open(config, &[args.lock], args.concurrency).await?;
+    let lock = config.strategy(args.lock);
+    let harness = Harness::open(config, &[lock], args.concurrency).await?;
     let seed = args.run.seed;
     let mut report = harness.report("retry", Some(seed)).await;
-    let RetryArgs { lock, concurrency, stock, ttl, .. } = *args;
+    let RetryArgs { concurrency, stock, ttl, .. } = *args;
     let mut part = Part::new(format!(
         "{}: {}, {} in stock, up to {} each (TTL {ttl:?})",
         lock.row().name,
@@ -41,7 +42,7 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioEr
         counted(stock, "unit", "units"),
         counted(args.max_retries.into(), "retry", "retries")
     ));
-    let raced = race(args, most_demanding_policy(args.policies(), args.processes));
+    let raced = race(args, lock, most_demanding_policy(args.policies(), args.processes));
     let guarantee = Guarantee::listed(&raced);
     if harness.allows_ttl(lock, ttl, &mut part, guarantee.claim()) {
         let rounds = u64::from(args.run.runs) * args.policies().count() as u64;
@@ -51,7 +52,7 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioEr
             for policy in args.policies() {
                 bar.set_message(format!("Measuring retry={}, run {number}", policy.name()));
                 let seed = seed.wrapping_add(u64::from(number) - 1);
-                let race = race(args, policy);
+                let race = race(args, lock, policy);
                 let result = harness.until_stopped(race.run(&harness, seed)).await;
                 let Some(result) = result else { break };
                 bar.tick();
@@ -75,8 +76,8 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioEr
 }
 
 /// The race in which buyers follow this policy.
-fn race(args: &RetryArgs, policy: RetryPolicy) -> Race {
-    let RetryArgs { lock, stock, concurrency, processes, delay, ttl, max_retries, .. } = *args;
+fn race(args: &RetryArgs, lock: StrategyKey, policy: RetryPolicy) -> Race {
+    let RetryArgs { stock, concurrency, processes, delay, ttl, max_retries, .. } = *args;
     Race {
         scenario: "retry",
         lock,

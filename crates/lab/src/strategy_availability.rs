@@ -2,18 +2,21 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use enum_map::EnumMap;
 use metrics::Gauge;
 use tokio::time::{self, Duration};
 
 use locklab_locks::metrics::Registry;
-use locklab_shop::{backends::Backends, metrics::definitions as def, strategy::StrategyId};
+use locklab_shop::{
+    backends::Backends,
+    metrics::definitions as def,
+    strategy_key::{StrategyKey, StrategyMap},
+};
 
 /// How often strategies are checked. Servers are checked as often.
 const INTERVAL: Duration = Duration::from_secs(1);
 
 /// Why each strategy cannot be used; `None` for strategies that can.
-type Reasons = EnumMap<StrategyId, Option<String>>;
+type Reasons = StrategyMap<Option<String>>;
 
 /// The names of strategies that have become available or unavailable, by the reason.
 type Changed = BTreeMap<String, Vec<&'static str>>;
@@ -21,7 +24,7 @@ type Changed = BTreeMap<String, Vec<&'static str>>;
 /// Publishes which strategies are available.
 pub(super) struct Availability {
     backends: Arc<Backends>,
-    gauges: EnumMap<StrategyId, Gauge>,
+    gauges: StrategyMap<Gauge>,
     /// The reasons that were last published.
     reported: Reasons,
 }
@@ -31,11 +34,11 @@ impl Availability {
     /// unavailable, because that is expected.
     pub(super) fn new(backends: Arc<Backends>, registry: &Registry) -> Self {
         let gauge =
-            |id: StrategyId| def::STRATEGY_AVAILABLE.gauge(registry, &[("lock", id.row().name)]);
-        let gauges = EnumMap::from_fn(gauge);
+            |id: StrategyKey| def::STRATEGY_AVAILABLE.gauge(registry, &[("lock", id.row().name)]);
+        let gauges = StrategyMap::from_fn(gauge);
         let now = reasons(&backends);
-        let is_configured = |id: StrategyId| backends.has(id.row());
-        let reported = EnumMap::from_fn(|id| now[id].clone().filter(|_| !is_configured(id)));
+        let is_configured = |id: StrategyKey| backends.has(id.row());
+        let reported = StrategyMap::from_fn(|id| now[id].clone().filter(|_| !is_configured(id)));
         let mut availability = Self { backends, gauges, reported };
         availability.update(now);
         availability
@@ -57,7 +60,7 @@ impl Availability {
     /// strategies may need the same server.
     fn update(&mut self, now: Reasons) {
         let (mut lost, mut recovered): (Changed, Changed) = Default::default();
-        for (id, gauge) in &self.gauges {
+        for (id, gauge) in self.gauges.entries() {
             gauge.set(f64::from(u8::from(now[id].is_none())));
             let (changed, reason) = match (&self.reported[id], &now[id]) {
                 (None, Some(reason)) => (&mut lost, reason),
@@ -81,5 +84,5 @@ impl Availability {
 }
 
 fn reasons(backends: &Backends) -> Reasons {
-    EnumMap::from_fn(|id: StrategyId| backends.unavailable_reason(id.row()))
+    StrategyMap::from_fn(|id: StrategyKey| backends.unavailable_reason(id.row()))
 }

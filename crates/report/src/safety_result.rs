@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use locklab_shop::{stock::ledger::Tally, strategy::StrategyId};
+use locklab_shop::{stock::ledger::Tally, strategy_key::StrategyKey};
 
 /// A lock's result, according to the recorded evidence. This is independent of the check result: if
 /// a demonstration expects an oversell and gets one, its check passes.
@@ -56,7 +56,7 @@ impl LockOutcome {
 
 /// Whether a name, such as `naive, retry=fixed`, is that of a strategy that can oversell by design.
 pub(crate) fn is_unsafe(name: &str) -> bool {
-    let strategy = name.split(',').next().and_then(|it| it.parse::<StrategyId>().ok());
+    let strategy = name.split(',').next().and_then(|it| it.parse::<StrategyKey>().ok());
     strategy.is_some_and(|it| !it.row().is_safe_on_many())
 }
 

@@ -249,15 +249,15 @@ impl Backends {
         if let Some(reason) = reason_for(store) {
             return Some(reason);
         }
-        if strategy.id == StrategyId::Optimistic
-            && let Some(why) = self.redis.reason_against_transactions()
-        {
+        #[expect(clippy::disallowed_fields, reason = "a variant of `optimistic` has its needs")]
+        let uses_watch = strategy.id == StrategyId::Optimistic;
+        if uses_watch && let Some(why) = self.redis.reason_against_transactions() {
             return Some(format!(
                 "this strategy needs a dedicated Redis connection for its transactions, but could \
                  not open one: {why}"
             ));
         }
-        if strategy.id == StrategyId::Optimistic
+        if uses_watch
             && let Some(why) = self.redis.reason_against_sending(redis_acl::OPTIMISTIC_COMMAND)
         {
             return Some(format!("redis: {why}"));

@@ -18,6 +18,8 @@ pub mod run_id;
 pub mod shop;
 pub mod stock;
 pub mod strategy;
+#[doc(hidden)]
+pub mod strategy_key;
 
 // Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]

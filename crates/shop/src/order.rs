@@ -1,8 +1,11 @@
 //! Orders (purchase requests), and the receipts that report their outcome.
+#![expect(clippy::disallowed_fields, reason = "the derives read every field")]
 
 pub mod lease_owners;
+#[warn(clippy::disallowed_fields)]
 pub mod log;
 pub mod receipt;
+#[warn(clippy::disallowed_fields)]
 pub mod span;
 
 use serde::{Deserialize, Serialize};
@@ -13,6 +16,7 @@ use crate::{
     run_id::RunId,
     stock::idempotency::IdempotencyRecord,
     strategy::{StrategyId, server::Store},
+    strategy_key::StrategyKey,
 };
 use locklab_locks::{
     fault::Faults, lease::manager::LeaseOptions, token::OwnerToken, wait::RetryOptions,
@@ -71,7 +75,12 @@ impl Order {
     /// The store that the units are sold from.
     #[must_use]
     pub fn store(&self) -> Store {
-        self.elsewhere.unwrap_or(self.strategy.row().store)
+        self.elsewhere.unwrap_or(self.base().row().store)
+    }
+
+    /// The key of [`Self::strategy`], for released functions that get no other.
+    pub(crate) fn base(&self) -> StrategyKey {
+        self.strategy.into()
     }
 
     /// What the order wants of the lock of each item.
@@ -83,9 +92,13 @@ impl Order {
     /// The strategy and the items as text, in the order in which they are locked.
     #[must_use]
     pub fn describe(&self) -> String {
+        self.describe_under(self.base())
+    }
+
+    pub(crate) fn describe_under(&self, strategy: StrategyKey) -> String {
         let item = |item: &Item| format!("{} {}", item.quantity, item.product);
         let items: Vec<String> = self.items.iter().map(item).collect();
-        format!("{}: {}", self.strategy.row().name, items.join(", "))
+        format!("{}: {}", strategy.row().name, items.join(", "))
     }
 
     /// Whether the order must not share a lease with other orders: its leases are to be extended,

@@ -26,7 +26,6 @@ mod stuck_locks;
 
 use std::sync::Arc;
 
-use enum_map::EnumMap;
 use futures_util::future::BoxFuture;
 use tokio::{
     sync::Notify,
@@ -52,6 +51,7 @@ use crate::{
     },
     stock::{AuditInput, Stock, ledger::Tally, stores::Stocks},
     strategy::{StrategyId, server::Store},
+    strategy_key::{StrategyKey, StrategyMap},
 };
 use locklab_locks::{
     clients::redis::RedisClient,
@@ -80,11 +80,11 @@ pub enum LookupError {
 
 /// Sells products under any strategy.
 pub struct Shop {
-    strategies: EnumMap<StrategyId, StrategyImpl>,
+    strategies: StrategyMap<StrategyImpl>,
     stocks: Stocks,
     redis: Arc<RedisClient>,
     lines: LockQueues,
-    attempt_limits: EnumMap<StrategyId, AttemptLimit>,
+    attempt_limits: StrategyMap<AttemptLimit>,
     resets: Resets,
     latest: RecentProducts,
     last_snapshot: SnapshotCache,
@@ -108,11 +108,11 @@ impl Shop {
     #[must_use]
     pub fn new(dependencies: &Dependencies<'_>) -> Self {
         Self {
-            strategies: EnumMap::from_fn(|id| dependencies.connect(id)),
+            strategies: StrategyMap::from_fn(|strategy| dependencies.build(strategy)),
             redis: Arc::clone(&dependencies.backends.redis),
             stocks: Stocks::new(dependencies.backends, dependencies.history, dependencies.keep),
             lines: fifo::lines(),
-            attempt_limits: EnumMap::default(),
+            attempt_limits: StrategyMap::default(),
             resets: Resets::default(),
             latest: RecentProducts::default(),
             last_snapshot: SnapshotCache::default(),
@@ -123,7 +123,9 @@ impl Shop {
             default_missing: Notify::new(),
             recorder: dependencies.recorder.clone(),
             leader_manager: dependencies.renewed_fenced(),
-            metrics: ShopMetrics::new(dependencies.registry, |id| dependencies.registry_of(id)),
+            metrics: ShopMetrics::with_registries(dependencies.registry, |strategy| {
+                dependencies.registry_for(strategy)
+            }),
             oversells: Oversells::new(dependencies.backends, dependencies.registry),
         }
     }
@@ -151,6 +153,13 @@ impl Shop {
     /// The lock manager of a strategy's lock. `None`: it needs no lock, or has no server here.
     #[must_use]
     pub fn lock_manager(&self, strategy: StrategyId) -> Option<&Arc<LockManager>> {
+        self.lock_manager_under(strategy.into())
+    }
+
+    /// Like [`Self::lock_manager`], for any strategy. Internal to Locklab.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn lock_manager_under(&self, strategy: StrategyKey) -> Option<&Arc<LockManager>> {
         match &self.strategies[strategy] {
             StrategyImpl::Lock(manager) => Some(manager),
             StrategyImpl::Absent(_) | StrategyImpl::LockFree(_) => None,
@@ -174,14 +183,24 @@ impl Shop {
     /// Dropping the future passes a lease that may be held to the release task, which releases it.
     /// A write that has been sent is not recalled.
     pub fn purchase<'a>(&'a self, order: &'a Order) -> BoxFuture<'a, Receipt> {
+        self.purchase_under(order.base(), order)
+    }
+
+    /// Like [`Self::purchase`], for any strategy. Internal to Locklab.
+    #[doc(hidden)]
+    pub fn purchase_under<'a>(
+        &'a self,
+        strategy: StrategyKey,
+        order: &'a Order,
+    ) -> BoxFuture<'a, Receipt> {
         Box::pin(async move {
-            let receipt = self.execute(order).await;
-            self.record_metrics(order, &receipt);
+            let receipt = self.execute(strategy, order).await;
+            self.record_metrics(strategy, order, &receipt);
             receipt
         })
     }
 
-    async fn execute(&self, order: &Order) -> Receipt {
+    async fn execute(&self, strategy: StrategyKey, order: &Order) -> Receipt {
         let started = Instant::now();
         let mut receipt = Receipt::blank(order.items.len());
         let store = order.store();
@@ -193,16 +212,17 @@ impl Shop {
                 return receipt;
             }
         };
-        let mut recorder = self.recorder.begin(order);
-        match &self.strategies[order.strategy] {
+        let mut recorder = self.recorder.begin_under(strategy, order);
+        match &self.strategies[strategy] {
             StrategyImpl::Lock(manager) => {
                 let mut purchase = LockedPurchase {
+                    strategy,
                     order,
                     manager,
                     shop: self,
                     stock,
                     rows: self.stocks.in_sql(store),
-                    metrics: &self.metrics.strategies[order.strategy].lock,
+                    metrics: &self.metrics.of(strategy).lock,
                     receipt: &mut receipt,
                     recorder: &mut recorder,
                 };
@@ -213,7 +233,7 @@ impl Shop {
                 }
             }
             StrategyImpl::Absent(reason) => {
-                let backend = order.strategy.row().backend.into();
+                let backend = strategy.row().backend.into();
                 let cause = reason.clone().into();
                 let error = BackendError::Unavailable { backend, cause };
                 receipt.fail(failed_at(Step::Acquire)(error));
@@ -227,21 +247,21 @@ impl Shop {
         recorder.end(&completion_event(&receipt));
         if receipt.outcome.is_decided() && !matches!(receipt.failure, Some(Failure::Absent(_))) {
             for Item { product, .. } in &order.items {
-                self.latest.note(product, Some(order.strategy));
+                self.latest.note_under(Some(strategy), product);
             }
         }
         receipt.duration = started.elapsed();
-        self.oversells.count(stock, order.strategy, &order.items, &receipt.sales).await;
+        self.oversells.count(stock, strategy, &order.items, &receipt.sales).await;
         receipt
     }
 
-    fn record_metrics(&self, order: &Order, receipt: &Receipt) {
+    fn record_metrics(&self, strategy: StrategyKey, order: &Order, receipt: &Receipt) {
         if let Some(Failure::Absent(product)) = &receipt.failure
             && *product == Product::default()
         {
             self.default_missing.notify_waiters();
         }
-        let metrics = &self.metrics.strategies[order.strategy];
+        let metrics = self.metrics.of(strategy);
         metrics.retries.increment(receipt.retries.into());
         if receipt.repeated {
             return self.metrics.repeated.increment(1);
@@ -251,7 +271,7 @@ impl Shop {
             return;
         }
         metrics.purchases[receipt.outcome].increment(1);
-        self.stuck_locks.note(order, receipt);
+        self.stuck_locks.note(strategy, order, receipt);
         if receipt.outcome == Outcome::Fenced {
             metrics.lock.fencing_rejections.increment(1);
         }

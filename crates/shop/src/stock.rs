@@ -24,6 +24,7 @@ use crate::{
         ledger::{Generation, Sale, Sold, StockSnapshot, Tally},
     },
     strategy::{StrategyId, server::Store},
+    strategy_key::StrategyKey,
 };
 use locklab_locks::{error::BackendError, token::OwnerToken};
 
@@ -195,7 +196,19 @@ pub trait Stock: IdempotencyStore + Send + Sync {
     /// Those of [`Self::write`].
     async fn write_as(
         &self,
-        _strategy: StrategyId,
+        strategy: StrategyId,
+        order_id: &OwnerToken,
+        sales: &[Sale<'_>],
+        key: Option<&IdempotencyRecord>,
+    ) -> Result<WriteOutcome, BackendError> {
+        self.write_under(strategy.into(), order_id, sales, key).await
+    }
+
+    /// Like [`Self::write_as`], for any strategy. Internal to Locklab.
+    #[doc(hidden)]
+    async fn write_under(
+        &self,
+        _strategy: StrategyKey,
         order_id: &OwnerToken,
         sales: &[Sale<'_>],
         key: Option<&IdempotencyRecord>,
@@ -210,10 +223,22 @@ pub trait Stock: IdempotencyStore + Send + Sync {
     /// The store could not be read.
     async fn attribute_oversell(
         &self,
-        _seller: StrategyId,
+        seller: StrategyId,
+        product: &Product,
+        sale: &Sold,
+    ) -> Result<Vec<(StrategyId, u64)>, BackendError> {
+        let shares = self.attribute_oversell_under(seller.into(), product, sale).await?;
+        Ok(shares.into_iter().map(|(strategy, units)| (strategy.base(), units)).collect())
+    }
+
+    /// Like [`Self::attribute_oversell`], for any strategy. Internal to Locklab.
+    #[doc(hidden)]
+    async fn attribute_oversell_under(
+        &self,
+        _seller: StrategyKey,
         _product: &Product,
         _sale: &Sold,
-    ) -> Result<Vec<(StrategyId, u64)>, BackendError> {
+    ) -> Result<Vec<(StrategyKey, u64)>, BackendError> {
         Ok(Vec::new())
     }
 
@@ -241,7 +266,19 @@ pub trait Stock: IdempotencyStore + Send + Sync {
     /// Those of [`Self::raise_bar`].
     async fn raise_bar_as(
         &self,
-        _strategy: StrategyId,
+        strategy: StrategyId,
+        product: &Product,
+        generation: &Generation,
+        token: u64,
+    ) -> Result<bool, BackendError> {
+        self.register_token_under(strategy.into(), product, generation, token).await
+    }
+
+    /// Like [`Self::raise_bar_as`], for any strategy. Internal to Locklab.
+    #[doc(hidden)]
+    async fn register_token_under(
+        &self,
+        _strategy: StrategyKey,
         product: &Product,
         generation: &Generation,
         token: u64,

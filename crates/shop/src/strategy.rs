@@ -17,6 +17,7 @@ use locklab_locks::{lock::redlock, mistake::Mistake, step::Step};
 
 /// A named concurrency control strategy: one row of the table.
 #[derive(Debug, Clone, Copy)]
+#[allow(clippy::disallowed_fields, reason = "the derives read every field")]
 pub struct Strategy {
     /// The id of the strategy.
     pub id: StrategyId,
@@ -107,6 +108,14 @@ impl Strategy {
             Expected::ExactOnOneServer => self.name,
             _ => self.backend.into(),
         }
+    }
+
+    /// Whether its lock is a key in one Redis, or in several.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_redis_lock(&self) -> bool {
+        let places = [Backend::Redis, Backend::Redlock].map(<&str>::from);
+        self.has_lock() && places.contains(&self.lock_place())
     }
 
     /// The mistakes that a purchase can make with this strategy's lock.

@@ -15,7 +15,8 @@ use locklab_shop::{
     order::Order,
     outcome::Outcome,
     product::Product,
-    strategy::{Expected, server::Backend, table::STRATEGIES},
+    strategy::{Expected, server::Backend},
+    strategy_key::StrategyKey,
 };
 use tokio::{
     io,
@@ -114,7 +115,7 @@ async fn late_renewal_does_not_restore_a_released_lock() {
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn a_purchase_dropped_during_a_renewal_leaves_no_lock() {
-    let renewed = STRATEGIES.iter().filter(|row| row.expected == Expected::ExactWhileRenewed);
+    let renewed = StrategyKey::rows().filter(|row| row.expected == Expected::ExactWhileRenewed);
     let product = Product::default();
     let tasks = renewed.flat_map(|row| MODES.map(|mode| (row, mode)));
     let tasks = tasks.map(async |(row, mode)| {
@@ -129,7 +130,7 @@ async fn a_purchase_dropped_during_a_renewal_leaves_no_lock() {
         // The first command with the key takes the lock, and the second renews it.
         proxy.hold_after(1, "lock:default");
         tokio::select! {
-            receipt = shop.purchase(&order) => panic!("it works for longer: {receipt:?}"),
+            receipt = shop.purchase_under(harness.strategy, &order) => panic!("it works for longer: {receipt:?}"),
             () = proxy.held() => {}
         }
         assert_eq!(harness.orphans("dropped"), 1);
@@ -168,9 +169,9 @@ async fn a_dropped_purchase_leaves_no_lock() {
         // With several nodes, the number of polls varies: the write may be stepped over.
         for _ in 0..ROUNDS_MAX {
             let dropped = harness.at_every_await(async |product, polls| {
-                shop.reset(&product, 1, Some(harness.strategy)).await.unwrap();
+                shop.reset(&product, 1, Some(harness.strategy.base())).await.unwrap();
                 let order = Order { delay: Duration::from_millis(5), ..harness.order(&product) };
-                drop_after(polls, shop.purchase(&order)).await
+                drop_after(polls, shop.purchase_under(harness.strategy, &order)).await
             });
             products = dropped.await;
             if harness.orphans("write_unknown") >= 1 {
@@ -182,7 +183,7 @@ async fn a_dropped_purchase_leaves_no_lock() {
         harness.flush().await;
         let mut leaked = 0;
         for product in products {
-            let next = shop.purchase(&harness.order(&product)).await;
+            let next = shop.purchase_under(harness.strategy, &harness.order(&product)).await;
             leaked += usize::from(next.outcome == Outcome::Busy);
         }
         assert_cancel_safe(&harness, leaked - writing);
@@ -201,9 +202,16 @@ async fn a_dropped_purchase_with_a_mistake_leaves_no_lock() {
         harness
             .at_every_await(async |_, polls| {
                 let product: Product = OwnerToken::random().as_str().parse().unwrap();
-                shop.reset(&product, 1, Some(harness.strategy)).await.unwrap();
+                shop.reset(&product, 1, Some(harness.strategy.base())).await.unwrap();
                 let faults = Faults::with_mistake(Vec::new(), Some(mistake), Arc::clone(&metrics));
-                drop_after(polls, shop.purchase(&Order { faults, ..harness.order(&product) })).await
+                drop_after(
+                    polls,
+                    shop.purchase_under(
+                        harness.strategy,
+                        &Order { faults, ..harness.order(&product) },
+                    ),
+                )
+                .await
             })
             .await;
     }

@@ -16,7 +16,8 @@ use locklab_shop::{
     order::{Order, receipt::Receipt},
     outcome::Outcome,
     product::Product,
-    strategy::{StrategyId, server::Store, table::STRATEGIES},
+    strategy::{StrategyId, server::Store},
+    strategy_key::StrategyKey,
 };
 use tokio::{task::JoinHandle, time::Duration};
 use tokio_util::sync::CancellationToken;
@@ -39,7 +40,7 @@ async fn faults_can_be_injected_at_every_step() {
     let server = backends.server(&[]);
     let mut crashes = 0.0;
     let series = "locklab_faults_injected_total{fault=\"crash\"}";
-    for strategy in STRATEGIES {
+    for strategy in StrategyKey::rows() {
         let name = strategy.name;
         for step in strategy.steps.iter().map(|step| step.name()) {
             server.reset_for(name, name, 9).await;

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use locklab_locks::{fault::Faults, mistake::Mistake};
-use locklab_shop::{order::Order, strategy::StrategyId};
+use locklab_shop::{order::Order, strategy::StrategyId, strategy_key::StrategyKey};
 use reqwest::{Method, Response};
 use serde_json::{Value, json};
 use tokio::task::JoinHandle;
@@ -143,7 +143,7 @@ async fn the_table_of_defences_is_what_servers_record() {
 async fn every_lock_sells_and_is_released_with_each_mistake() {
     let backends = Backends::start().await;
     let server = backends.server(&[]);
-    for strategy in StrategyId::all().map(StrategyId::row) {
+    for strategy in StrategyKey::rows() {
         let lock = strategy.name;
         for mistake in strategy.mistakes().map(|it| it.name()) {
             server.reset_for(lock, "a", 2).await;
@@ -199,7 +199,7 @@ async fn a_mistake_is_authorized_validated_and_counted() {
     let series = r#"locklab_mistakes_total{lock="safe",mistake="wrong-key"}"#;
     assert_eq!(server.metric(series).await, 1.0);
     assert_eq!(post("mistake=typo").await.with_status(400).json["valid"], json!(MISTAKES));
-    let locks = StrategyId::all().map(|id| id.row().name);
+    let locks = StrategyKey::all().map(|id| id.row().name);
     for lock in locks.filter(|lock| !applies(lock, "get-then-set")) {
         let reply = post(&format!("lock={lock}&mistake=get-then-set")).await.with_status(400);
         assert!(reply.text.contains("naive, safe, watchdog, fenced"), "{}", reply.text);

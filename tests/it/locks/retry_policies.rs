@@ -8,8 +8,8 @@ use locklab_shop::{
     strategy::{
         Strategy, StrategyId,
         server::{Backend, Store},
-        table::STRATEGIES,
     },
+    strategy_key::StrategyKey,
 };
 use strum::VariantArray;
 
@@ -23,7 +23,7 @@ use crate::support::{
 
 /// The locks that a purchase can hold.
 fn locks() -> impl Iterator<Item = &'static Strategy> {
-    STRATEGIES.iter().filter(|row| row.has_lock())
+    StrategyKey::rows().filter(|row| row.has_lock())
 }
 
 /// Whether the simulator has all backends of a strategy.
@@ -119,7 +119,7 @@ async fn timeout_and_retry_limit_end_the_wait() {
 async fn a_release_wakes_one_waiter() {
     const BUYERS: usize = 40;
     for row in locks().filter(|row| is_simulated(row)) {
-        let shops = SimulatedShops::with_stock(row.id, BUYERS as u64).await;
+        let shops = SimulatedShops::with_stock(row.key().base(), BUYERS as u64).await;
         let receipts = sell_to_all(&shops, 0, BUYERS, RetryPolicy::Notify).await;
         let retries: usize = receipts.iter().map(|receipt| receipt.retries as usize).sum();
         // One retry after subscribing, and a few after releases. Waking all would take 40² / 2.
@@ -148,9 +148,9 @@ async fn a_release_wakes_one_waiter_on_real_backends() {
 /// A crashed holder sends no notification. The expiry of its lease ends the wait instead.
 #[tokio::test(start_paused = true)]
 async fn the_ttl_of_a_dead_holder_ends_the_wait() {
-    for row in locks().filter(|row| is_simulated(row) && row.id != StrategyId::Mutex) {
+    for row in locks().filter(|row| is_simulated(row) && row.key() != StrategyId::Mutex) {
         for policy in [RetryPolicy::Notify, RetryPolicy::Fifo] {
-            let shops = SimulatedShops::with_stock(row.id, 1).await;
+            let shops = SimulatedShops::with_stock(row.key().base(), 1).await;
             let faults = shops.fault("crash@after-acquire");
             shops.buy(Order { faults, ..shops.order(4_000, 1) }, Outcome::Error).await;
             let next = sell_to_all(&shops, 1, 1, policy).await.remove(0);

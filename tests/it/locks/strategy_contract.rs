@@ -5,7 +5,8 @@
 
 use locklab_shop::{
     outcome::Outcome::Sold,
-    strategy::{Expected, Strategy, StrategyId, table::STRATEGIES},
+    strategy::{Expected, Strategy, StrategyId},
+    strategy_key::StrategyKey,
 };
 
 use crate::support::{
@@ -144,12 +145,12 @@ async fn during_long_work(row: &Strategy) {
 
 #[test]
 fn every_strategy_has_its_contract_tests() {
-    for row in STRATEGIES {
+    for row in StrategyKey::rows() {
         let module = row.name.replace('-', "_");
         let entry = (module.as_str(), row.expected);
         assert!(TESTED.contains(&entry), "add {entry:?} to `contract!`");
     }
-    assert_eq!(TESTED.len(), STRATEGIES.len());
+    assert_eq!(TESTED.len(), StrategyKey::all().count());
 }
 
 /// The next buyer acquires the lock during the work, and both sell the one unit. The receipt and
@@ -157,9 +158,9 @@ fn every_strategy_has_its_contract_tests() {
 #[tokio::test(start_paused = true)]
 async fn work_longer_than_the_ttl_oversells() {
     let past_ttl = [Expected::ExactWithinTtl, Expected::OversellsOrSticks];
-    for row in STRATEGIES.iter().filter(|it| past_ttl.contains(&it.expected)) {
+    for row in StrategyKey::rows().filter(|it| past_ttl.contains(&it.expected)) {
         let name = row.name;
-        let shops = SimulatedShops::with_stock(row.id, 1).await;
+        let shops = SimulatedShops::with_stock(row.key().base(), 1).await;
         let second = after(5_000, async || shops.buy_from(1, shops.order(4_000, 1), Sold).await);
         let (first, second) = tokio::join!(shops.buy(shops.order(4_000, 12_000), Sold), second);
         assert!(first.violation.is_some() && second.violation.is_none(), "{first:?} {second:?}");
@@ -234,7 +235,7 @@ async fn delayed_write_does_not_overlap_the_next_holder() {
 /// No row of the registry is left blank.
 #[test]
 fn strategy_registry_is_complete() {
-    for strategy in STRATEGIES {
+    for strategy in StrategyKey::rows() {
         assert!(!strategy.summary.is_empty() && !strategy.fails.is_empty(), "{}", strategy.name);
         assert!(!strategy.steps.is_empty(), "{}", strategy.name);
     }

@@ -195,7 +195,7 @@ fn no_alert_recommends_what_is_already_in_use() {
             assert!(policies.iter().all(|it| !used_policies.contains(it)), "{name}: {line}");
             for advised in strategies {
                 let is_news = |it: &&Strategy| {
-                    it.id != advised.id
+                    it.key() != advised.key()
                         && !(it.renews_leases && advised.renews_leases)
                         && !(it.has_fencing_token() && advised.has_fencing_token())
                 };

@@ -11,7 +11,8 @@ use std::{
 use flate2::read::GzDecoder;
 use locklab_shop::{
     outcome::Outcome,
-    strategy::{Family, server::Backend, table::STRATEGIES},
+    strategy::{Family, server::Backend},
+    strategy_key::StrategyKey,
 };
 use reqwest::Method;
 use serde_json::Value;
@@ -55,7 +56,7 @@ async fn every_series_starts_at_zero() {
     let server = Server::full(&["--stock", "0"]).await;
     let metrics = server.get("/metrics").await.text;
     let starts_at_zero = |series: &str| assert_eq!(value(&metrics, series), 0.0, "{series}");
-    for strategy in STRATEGIES {
+    for strategy in StrategyKey::rows() {
         let lock = strategy.name;
         for outcome in Outcome::VARIANTS.iter().map(<&str>::from) {
             let series =
@@ -100,7 +101,7 @@ async fn only_configured_backends_have_series() {
         value(&text, "locklab_strategy_available{lock=\"safe\"}") == 1.0
     })
     .await;
-    for row in STRATEGIES {
+    for row in StrategyKey::rows() {
         let is_redis_only = [row.store.into(), row.backend] == [Backend::Redis; 2];
         let label = format!("lock=\"{}\"", row.name);
         let series = text.lines().filter(|line| line.contains(&label)).count();

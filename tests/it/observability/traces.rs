@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::{Router, body::Bytes, extract::State, http::StatusCode, routing::post};
 use locklab_locks::step::Step;
-use locklab_shop::strategy::{Family, table::STRATEGIES};
+use locklab_shop::{strategy::Family, strategy_key::StrategyKey};
 use opentelemetry_proto::tonic::{
     collector::trace::v1::ExportTraceServiceRequest,
     common::v1::any_value,
@@ -83,7 +83,7 @@ async fn purchase_spans_join_the_clients_trace() {
     let (url, spans) = collector().await;
     let server = Server::full(&["--otlp-endpoint", &url]).await;
     let traceparent = format!("00-{TRACE}-{CLIENT}-01");
-    for strategy in STRATEGIES {
+    for strategy in StrategyKey::rows() {
         let name = strategy.name;
         server.wait_until_available(name).await;
         server.reset_for(name, name, 1).await;
@@ -91,7 +91,7 @@ async fn purchase_spans_join_the_clients_trace() {
     }
     end(server).await;
     let spans = spans.lock();
-    for strategy in STRATEGIES {
+    for strategy in StrategyKey::rows() {
         let has_strategy = |span: &&Span| attribute(span, "lock").as_deref() == Some(strategy.name);
         let purchase =
             spans.iter().find(has_strategy).unwrap_or_else(|| panic!("{}", strategy.name));

@@ -5,7 +5,7 @@ use std::{
     process::{Command, Stdio},
 };
 
-use locklab_shop::strategy::table::STRATEGIES;
+use locklab_shop::strategy_key::StrategyKey;
 
 use crate::support::{
     binary::{command, run, text, usage_error},
@@ -245,7 +245,7 @@ fn typos_and_guesses_get_a_suggestion_before_the_list() {
 fn help_lists_the_strategies() {
     for name in ["compare", "crash", "deadlock", "nemesis", "oversell", "pause", "retry"] {
         let help = text(&run(&[name, "--help"]).stdout);
-        for strategy in STRATEGIES {
+        for strategy in StrategyKey::rows() {
             let is_named = help.contains(&format!(" {}", strategy.name));
             // A deadlock takes two products at once.
             let is_valid = name != "deadlock" || strategy.sells_carts;

@@ -5,10 +5,12 @@
 use std::collections::HashSet;
 
 use futures_util::future::join_all;
-use locklab_shop::strategy::{
-    Strategy,
-    server::{Backend, Store},
-    table::STRATEGIES,
+use locklab_shop::{
+    strategy::{
+        Strategy,
+        server::{Backend, Store},
+    },
+    strategy_key::StrategyKey,
 };
 use nix::sys::signal::{self, Signal};
 use reqwest::StatusCode;
@@ -29,7 +31,7 @@ use crate::support::{
 /// `contract.rs` has them do beside one Redis.
 fn strategies_using_redis() -> Vec<&'static Strategy> {
     let uses_redis = |it: &&Strategy| it.store == Store::Redis || it.backend == Backend::Redis;
-    STRATEGIES.iter().filter(uses_redis).collect()
+    StrategyKey::rows().filter(uses_redis).collect()
 }
 
 /// Buys one unit of each product.

@@ -8,7 +8,7 @@ use locklab_locks::clients::{
     metrics::Op,
     redis::{RedisClient, RedisMode, RedisOptions},
 };
-use locklab_shop::strategy::{server::Store, table::STRATEGIES};
+use locklab_shop::{strategy::server::Store, strategy_key::StrategyKey};
 use reqwest::StatusCode;
 use tokio::{
     process::Command,
@@ -38,7 +38,7 @@ async fn hung_redis_gives_503_then_recovers() {
     let server = backends.server(&SHORT_REDIS_TIMEOUT);
     server.reset_for("safe", "p", 10).await;
     let redis_strategies =
-        || STRATEGIES.iter().filter(|it| it.store == Store::Redis).map(|it| it.name);
+        || StrategyKey::rows().filter(|it| it.store == Store::Redis).map(|it| it.name);
     for lock in redis_strategies() {
         server.reset_for(lock, lock, 10).await;
     }
@@ -242,7 +242,7 @@ async fn default_product_is_created_after_a_lost_command() {
 async fn flushed_scripts_are_reloaded() {
     let backends = Backends::start().await;
     let server = backends.server(&[]);
-    for lock in STRATEGIES.iter().map(|row| row.name) {
+    for lock in StrategyKey::rows().map(|row| row.name) {
         server.reset_for(lock, lock, 1).await;
         let () = backends.redis.send(&["SCRIPT", "FLUSH", "SYNC"]).await;
         server

@@ -2,7 +2,7 @@
 
 use futures_util::future::join_all;
 use locklab_locks::clients::redlock::VOTER_KEY;
-use locklab_shop::strategy::table::STRATEGIES;
+use locklab_shop::strategy_key::StrategyKey;
 use reqwest::StatusCode;
 
 use crate::support::{
@@ -51,7 +51,7 @@ async fn nothing_is_outside_of_the_prefix() {
     // So short a history that its oldest records go.
     let own = ["--redis-prefix", PREFIX, "--redlock-urls", &nodes, "--history", "5"];
     let server = backends.server_at(&url, &own);
-    for batch in STRATEGIES.chunks(7) {
+    for batch in Vec::from_iter(StrategyKey::rows().copied()).chunks(7) {
         join_all(batch.iter().map(|strategy| exercise_strategy(&server, strategy))).await;
     }
     for (redis, monitor) in servers.iter().zip(&mut monitors) {

@@ -1,10 +1,12 @@
 //! Connecting to Redis: TLS with the common certificate errors, Unix sockets, and ACL users.
 
 use futures_util::future::join_all;
-use locklab_shop::strategy::{
-    Strategy,
-    server::{Backend, Store},
-    table::STRATEGIES,
+use locklab_shop::{
+    strategy::{
+        Strategy,
+        server::{Backend, Store},
+    },
+    strategy_key::StrategyKey,
 };
 
 use crate::support::{
@@ -46,7 +48,7 @@ async fn end_connections(redis: &Redis) {
 async fn assert_all_sell(server: &Server, redis: &Redis, backends: &[Backend]) {
     let is_selected =
         |row: &&Strategy| row.store == Store::Redis && backends.contains(&row.backend);
-    for row in STRATEGIES.iter().filter(is_selected) {
+    for row in StrategyKey::rows().filter(is_selected) {
         let name = row.name;
         server.reset(name, 5).await;
         server

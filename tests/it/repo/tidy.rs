@@ -4,10 +4,7 @@ mod imports;
 
 use std::path::Path;
 
-use locklab_shop::{
-    metrics::exporter,
-    strategy::{Family, table::STRATEGIES},
-};
+use locklab_shop::{metrics::exporter, strategy::Family, strategy_key::StrategyKey};
 
 use self::imports::{find_cycle, imports};
 use crate::support::repository::{files, read, root};
@@ -138,7 +135,7 @@ fn image_contains_the_embedded_files() {
 /// Every strategy's file begins with the same headings.
 #[test]
 fn strategies_document_their_guarantees() {
-    for strategy in STRATEGIES {
+    for strategy in StrategyKey::rows() {
         let room = match strategy.family {
             Family::Lock => "crates/locks/src/lock",
             Family::LockFree => "crates/shop/src/lock_free",

@@ -7,7 +7,8 @@ use locklab_shop::{
     history::recorder,
     product::Product,
     stock::stores::Stocks,
-    strategy::{Expected, Family, server::Store, table::STRATEGIES},
+    strategy::{Expected, Family, server::Store},
+    strategy_key::StrategyKey,
 };
 use reqwest::StatusCode;
 use serde_json::Value;
@@ -53,7 +54,7 @@ async fn history_writes_cause_no_conflicts() {
 #[tokio::test]
 async fn a_purchase_is_recorded_step_by_step() {
     let server = Server::full(&[]).await;
-    for strategy in STRATEGIES {
+    for strategy in StrategyKey::rows() {
         let name = strategy.name;
         server.reset_for(name, name, 5).await;
         let reply = server.post(&format!("/purchase?product={name}&lock={name}&quantity=2")).await;
@@ -143,7 +144,7 @@ async fn mutexes_of_two_servers_give_double_grants() {
 async fn the_history_agrees_with_the_ledger() {
     const BUYERS: usize = 10;
     let server = Server::full(&[]).await;
-    for strategy in STRATEGIES {
+    for strategy in StrategyKey::rows() {
         let name = strategy.name;
         // Fewer than buyers: some are sold nothing.
         server.reset_for(name, name, 5).await;

@@ -5,7 +5,8 @@ use locklab_locks::wait::{RetryOptions, RetryPolicy};
 use locklab_shop::{
     order::Order,
     outcome::Outcome,
-    strategy::{Expected, Strategy, StrategyId, table::STRATEGIES},
+    strategy::{Expected, Strategy, StrategyId},
+    strategy_key::StrategyKey,
 };
 use serde_json::{Value, json};
 
@@ -15,7 +16,7 @@ use crate::support::{
 };
 
 fn cart_strategies() -> impl Iterator<Item = &'static Strategy> {
-    STRATEGIES.iter().filter(|strategy| strategy.sells_carts)
+    StrategyKey::rows().filter(|strategy| strategy.sells_carts)
 }
 
 /// Buys one unit of each product.

@@ -2,7 +2,7 @@
 
 use futures_util::future::join_all;
 use locklab_locks::step::Step;
-use locklab_shop::strategy::table::STRATEGIES;
+use locklab_shop::strategy_key::StrategyKey;
 use nix::sys::signal::Signal;
 use reqwest::{Method, StatusCode};
 use serde_json::json;
@@ -81,7 +81,7 @@ async fn retry_after_a_disconnect_may_buy() {
 #[tokio::test]
 async fn same_key_replays_the_same_result() {
     let server = Server::full(&[]).await;
-    for strategy in STRATEGIES {
+    for strategy in StrategyKey::rows() {
         let name = strategy.name;
         server.reset_for(name, name, 5).await;
         let query = format!("product={name}&lock={name}&quantity=2");
@@ -103,14 +103,14 @@ async fn same_key_replays_the_same_result() {
         assert_eq!(sold(&server, name).await, 2, "{name}");
     }
     let series = "locklab_purchases_repeated_total";
-    assert_eq!(server.metric(series).await, 3.0 * STRATEGIES.len() as f64);
+    assert_eq!(server.metric(series).await, 3.0 * StrategyKey::all().count() as f64);
 }
 
 /// The reply to the sale is lost: the buyer retries and learns that it was sold, once.
 #[tokio::test]
 async fn retry_after_a_lost_reply_gets_the_stored_result() {
     let server = Server::full(&[]).await;
-    for strategy in STRATEGIES {
+    for strategy in StrategyKey::rows() {
         let name = strategy.name;
         let sale = [Step::Write, Step::Take];
         let step = strategy.steps.iter().find(|step| sale.contains(step)).unwrap().name();
@@ -141,7 +141,7 @@ async fn retry_after_a_lost_reply_gets_the_stored_result() {
 async fn concurrent_requests_with_one_key_sell_once() {
     let backends = Backends::start().await;
     let servers = ["a", "b"].map(|_| backends.server(&[]));
-    for strategy in STRATEGIES {
+    for strategy in StrategyKey::rows() {
         let name = strategy.name;
         servers[0].reset_for(name, name, 20).await;
         let query = format!("product={name}&lock={name}&wait=60s&ttl=60s");
@@ -162,7 +162,7 @@ async fn result_survives_a_server_crash() {
     let victim = backends.server(&[]);
     let other = backends.server(&[]);
     let mut requests = Vec::new();
-    for strategy in STRATEGIES {
+    for strategy in StrategyKey::rows() {
         let after = [Step::AfterWrite, Step::AfterTake];
         let step = strategy.steps.iter().find(|step| after.contains(step)).unwrap().name();
         let name = strategy.name;
@@ -172,13 +172,13 @@ async fn result_survives_a_server_crash() {
         requests.push(victim.request(Method::POST, &path).header("idempotency-key", "k").send());
     }
     let kill = async {
-        for strategy in STRATEGIES {
+        for strategy in StrategyKey::rows() {
             until("it is sold", async || sold(&other, strategy.name).await == 1).await;
         }
         victim.signal(Signal::SIGKILL);
     };
     let (replies, ()) = tokio::join!(join_all(requests), kill);
-    for (strategy, reply) in STRATEGIES.iter().zip(replies) {
+    for (strategy, reply) in StrategyKey::rows().zip(replies) {
         let name = strategy.name;
         // It is the consumer that pauses. The buyer looks for its answer every second, and may have
         // found it before the server died.
@@ -291,7 +291,7 @@ async fn in_flight_reused_and_invalid_keys_are_rejected() {
 #[tokio::test]
 async fn cart_has_one_stored_result() {
     let server = Server::full(&[]).await;
-    for strategy in STRATEGIES.iter().filter(|strategy| strategy.sells_carts) {
+    for strategy in StrategyKey::rows().filter(|strategy| strategy.sells_carts) {
         let name = strategy.name;
         let [a, b] = ["a", "b"].map(|product| format!("{product}-{name}"));
         let a = a.as_str();

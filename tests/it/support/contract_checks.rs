@@ -84,7 +84,7 @@ async fn oversell_one_unit(servers: [&Server; 2], row: &Strategy) {
 /// of them must get it.
 async fn interleave_two_buyers(servers: [&Server; 2], row: &Strategy) {
     let (product, query) = reset_product(servers[0], row, "held", 1).await;
-    let has_lease = row.family == Family::Lock || row.id == StrategyId::Queue;
+    let has_lease = row.family == Family::Lock || row.key() == StrategyId::Queue;
     // Without a lease, even a TTL that has passed must change nothing.
     let path = format!("/purchase?{query}&ttl={}", if has_lease { "60s" } else { "1ms" });
     let step = if row.steps.contains(&Step::Take) { "take" } else { "before-write" };

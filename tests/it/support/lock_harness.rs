@@ -29,10 +29,10 @@ use locklab_shop::{
     product::Product,
     shop::{Shop, factory::StrategyImpl},
     strategy::{
-        Expected, Family, Strategy, StrategyId,
+        Expected, Family, Strategy,
         server::{Backend, Store},
-        table::STRATEGIES,
     },
+    strategy_key::StrategyKey,
 };
 use tokio::{task::JoinHandle, time::Duration};
 use tokio_util::sync::CancellationToken;
@@ -86,9 +86,9 @@ pub fn lock_manager(
     clients: &Clients,
     exporter: &Exporter,
     releases: &ReleaseQueue,
-    strategy: StrategyId,
+    strategy: StrategyKey,
 ) -> Arc<LockManager> {
-    match with_dependencies(clients, exporter, releases, |parts| parts.connect(strategy)) {
+    match with_dependencies(clients, exporter, releases, |parts| parts.build(strategy)) {
         StrategyImpl::Lock(manager) => manager,
         StrategyImpl::LockFree(_) | StrategyImpl::Absent(_) => panic!("no lock"),
     }
@@ -101,7 +101,7 @@ pub struct LockHarness {
     pub exporter: Exporter,
     pub manager: Arc<LockManager>,
     pub lock: Arc<dyn Lock>,
-    pub strategy: StrategyId,
+    pub strategy: StrategyKey,
     pub releases: ReleaseQueue,
     pub task: JoinHandle<()>,
     pub closing: CancellationToken,
@@ -116,7 +116,7 @@ impl LockHarness {
 
     /// A harness that reaches this Redis through `url`.
     pub async fn with_url(redis: Redis, url: String, name: &str, mode: RedisMode) -> Self {
-        let strategy: StrategyId = name.parse().unwrap();
+        let strategy: StrategyKey = name.parse().unwrap();
         let row = strategy.row();
         let mut backends = match row.backend {
             Backend::Redlock => Backends { nodes: voters().await, ..Backends::redis_only(redis) },
@@ -138,7 +138,7 @@ impl LockHarness {
     pub async fn on(
         backends: Backends,
         url: String,
-        strategy: StrategyId,
+        strategy: StrategyKey,
         mode: RedisMode,
     ) -> Self {
         let timeout = BACKEND_TIMEOUT;
@@ -195,7 +195,7 @@ impl LockHarness {
     }
 
     pub fn order(&self, product: &Product) -> Order {
-        let order = Order::of(self.strategy, product.clone());
+        let order = Order::of(self.strategy.base(), product.clone());
         Order { delay: Duration::ZERO, ttl: TTL, ..order }
     }
 
@@ -269,7 +269,7 @@ impl LockHarness {
 pub async fn all_harnesses() -> Vec<LockHarness> {
     let is_lock =
         |row: &&Strategy| row.family == Family::Lock && row.expected != Expected::Oversells;
-    let harnesses = STRATEGIES.iter().filter(is_lock).flat_map(|row| {
+    let harnesses = StrategyKey::rows().filter(is_lock).flat_map(|row| {
         let modes = if row.backend == Backend::Redis { &MODES[..] } else { &MODES[..1] };
         modes.iter().map(move |mode| LockHarness::new(row.name, *mode))
     });

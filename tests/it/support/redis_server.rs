@@ -5,10 +5,12 @@ use std::{net::SocketAddr, sync::Arc};
 use futures_util::future::join_all;
 use locklab_embedded::{Embedded, EmbeddedError, fake_clock::Clock, redis::RedisSpec};
 use locklab_locks::clients::redlock::VOTER_KEY;
-use locklab_shop::strategy::{
-    Strategy,
-    server::{Backend, Store},
-    table::STRATEGIES,
+use locklab_shop::{
+    strategy::{
+        Strategy,
+        server::{Backend, Store},
+    },
+    strategy_key::StrategyKey,
 };
 use nix::sys::signal::Signal;
 use redis::{AsyncConnectionConfig, RedisResult, aio::MultiplexedConnection};
@@ -187,7 +189,7 @@ pub fn acl_denials(log: Vec<redis::Value>) -> Vec<redis::Value> {
 
 /// The strategies that need nothing but Redis.
 pub fn redis_strategies() -> impl Iterator<Item = &'static Strategy> {
-    STRATEGIES.iter().filter(|it| (it.store, it.backend) == (Store::Redis, Backend::Redis))
+    StrategyKey::rows().filter(|it| (it.store, it.backend) == (Store::Redis, Backend::Redis))
 }
 
 /// The nodes of Redlock, all of which vote.

@@ -4,7 +4,10 @@
 
 use std::process::Command;
 
-use locklab_shop::strategy::{Strategy, server::Backend, table::STRATEGIES};
+use locklab_shop::{
+    strategy::{Strategy, server::Backend, table::STRATEGIES},
+    strategy_key::StrategyKey,
+};
 
 use crate::support::{
     backends::Backends,
@@ -20,7 +23,7 @@ pub async fn servers(words: &[&str]) -> Option<Backends> {
     let is_named = |row: &&Strategy| {
         words.iter().any(|word| word.split(['=', ',']).any(|name| name == row.name))
     };
-    let mut rows: Vec<&Strategy> = STRATEGIES.iter().filter(is_named).collect();
+    let mut rows: Vec<&Strategy> = StrategyKey::rows().filter(is_named).collect();
     if rows.is_empty() && words.contains(&"--all") {
         rows.extend(STRATEGIES);
     }

@@ -1,7 +1,7 @@
 //! Helpers for either database: its status in Locklab, and purchases from it.
 
 use futures_util::future::join_all;
-use locklab_shop::{backends, metrics::exporter::Exporter, strategy::table::STRATEGIES};
+use locklab_shop::{backends, metrics::exporter::Exporter, strategy_key::StrategyKey};
 use nix::sys::signal::Signal;
 use reqwest::StatusCode;
 
@@ -99,7 +99,7 @@ impl Database {
 
     /// The strategies that sell from it.
     pub fn strategies(&self) -> Vec<&'static str> {
-        let sells = STRATEGIES.iter().filter(|row| row.store.name() == self.name());
+        let sells = StrategyKey::rows().filter(|row| row.store.name() == self.name());
         sells.map(|row| row.name).collect()
     }
 }

@@ -14,7 +14,8 @@ use locklab_shop::{
     backends::Database,
     metrics::exporter::Exporter,
     stock::sql::tables,
-    strategy::{Family, Strategy, server::Store, table::STRATEGIES},
+    strategy::{Family, Strategy, server::Store},
+    strategy_key::StrategyKey,
 };
 use std::sync::{Arc, LazyLock};
 
@@ -41,7 +42,7 @@ static POOL: ServerPool<Arc<Embedded>> = ServerPool::new();
 
 /// The strategies that sell the rows of a database by its own means, whatever lock is before them.
 pub fn native_sql_strategies() -> impl Iterator<Item = &'static Strategy> {
-    STRATEGIES.iter().filter(|row| {
+    StrategyKey::rows().filter(|row| {
         row.store != Store::Redis && (row.family == Family::LockFree || row.locks_rows())
     })
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use locklab_shop::strategy::{Strategy, table::STRATEGIES};
+use locklab_shop::{strategy::Strategy, strategy_key::StrategyKey};
 use reqwest::{Method, StatusCode, header::ACCEPT};
 use serde_json::json;
 
@@ -180,7 +180,7 @@ async fn strategies_page_shows_costs() {
         costs.map(|it| it.split('<').next().unwrap().parse().unwrap()).collect();
     assert!(round_trips.len() == 5 && round_trips.is_sorted(), "{round_trips:?}");
     assert!(!shortlist.contains("/s</dd>"), "throughput differs between data stores");
-    for strategy in STRATEGIES {
+    for strategy in StrategyKey::rows() {
         assert!(catalog.contains(&format!(" id=\"{}\"", strategy.name)), "{}", strategy.name);
     }
 }
@@ -199,7 +199,7 @@ async fn manual_lists_the_registered_strategies() {
         let guarantee = pill.split(['>', '<']).nth(1).unwrap();
         format!("| `{name}` | {guarantee} | {title} | {} |\n", strategy.store.name())
     };
-    let table: String = STRATEGIES.iter().map(row).collect();
+    let table: String = StrategyKey::rows().map(row).collect();
     let is_current = read("docs/strategies.md").contains(&format!("|---|\n{table}\n"));
     assert!(is_current, "docs/strategies.md needs these rows:\n{table}");
 }

@@ -1,10 +1,12 @@
 //! The commands that a race shows for a strategy are those that Redis receives.
 
 use locklab_report::{Part, Report, html};
-use locklab_shop::strategy::{
-    Strategy, StrategyId,
-    server::{Backend, Store},
-    table::STRATEGIES,
+use locklab_shop::{
+    strategy::{
+        Strategy, StrategyId,
+        server::{Backend, Store},
+    },
+    strategy_key::StrategyKey,
 };
 
 use crate::support::{
@@ -76,7 +78,7 @@ async fn commands_shown_are_those_sent() {
     let uses_redis = |row: &&Strategy| {
         row.store == Store::Redis && [Backend::Redis, Backend::Redlock].contains(&row.backend)
     };
-    for strategy in STRATEGIES.iter().filter(uses_redis) {
+    for strategy in StrategyKey::rows().filter(uses_redis) {
         let name = strategy.name;
         let displayed = displayed_commands(strategy);
         assert!(!displayed.is_empty(), "{name}");
@@ -85,7 +87,7 @@ async fn commands_shown_are_those_sent() {
             let servers = [&backends.redis, &backends.nodes[0]];
             let monitors = [Monitor::start(servers[0]).await, Monitor::start(servers[1]).await];
             let path = format!("/purchase?product={product}&lock={name}&wait=30s");
-            let reply = if strategy.id == StrategyId::Watchdog {
+            let reply = if strategy.key() == StrategyId::Watchdog {
                 // The first renewal comes four seconds after the read.
                 let renewals = async || server.lock_total(name, "renewals", "renewed").await;
                 let earlier = renewals().await;
@@ -110,13 +112,13 @@ async fn commands_shown_are_those_sent() {
         })
         .await;
         let sent = sent(&lines);
-        match strategy.id {
+        match strategy.key().base() {
             // It also elects a consumer and delivers the response, which the page leaves out.
             StrategyId::Queue => {}
             _ => assert_eq!(sent.len(), displayed.len(), "{name}: {sent:#?}"),
         }
         // Redlock needs only a majority, so this node may vote after the store was read.
-        let is_ordered = strategy.id != StrategyId::Redlock;
+        let is_ordered = strategy.key() != StrategyId::Redlock;
         let mut next = 0;
         for command in &displayed {
             let found = sent[next..].iter().position(|sent| is_match(command, sent));

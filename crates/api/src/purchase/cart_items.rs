@@ -8,13 +8,18 @@ use crate::{
     },
     response::problem::Problem,
 };
-use locklab_shop::{backends::Backends, product::Item, stock::QUANTITY_MAX, strategy::StrategyId};
+use locklab_shop::{
+    backends::Backends, product::Item, stock::QUANTITY_MAX, strategy_key::StrategyKey,
+};
 
 /// The items of an order, and whether they were given as a cart.
 ///
 /// # Errors
 /// The items are not valid, or there are several and the strategy sells one product at a time.
-pub fn take_items(fields: &mut Fields, strategy: StrategyId) -> Result<(Vec<Item>, bool), Problem> {
+pub fn take_items(
+    fields: &mut Fields,
+    strategy: StrategyKey,
+) -> Result<(Vec<Item>, bool), Problem> {
     if !fields.has(&ITEMS) {
         let product = fields.take_or_default(&PRODUCT)?;
         let quantity = fields.take_or_default(&QUANTITY)?.0;
@@ -73,7 +78,7 @@ pub fn take_items(fields: &mut Fields, strategy: StrategyId) -> Result<(Vec<Item
 /// The store is a Redis Cluster that has the items in different slots.
 pub fn check_cart(
     items: &[Item],
-    strategy: StrategyId,
+    strategy: StrategyKey,
     backends: &Backends,
 ) -> Result<(), Problem> {
     if backends.can_join(strategy.row(), items) {

@@ -12,10 +12,14 @@ use crate::{
     state::ApiState,
 };
 use locklab_locks::{mistake::Mistake, wait::RetryOptions};
-use locklab_shop::strategy::StrategyId;
+use locklab_shop::strategy_key::StrategyKey;
 
 /// The ttl of the leases. Rejects a ttl that is too long or too short for the strategy.
-pub fn ttl(fields: &mut Fields, app: &ApiState, strategy: StrategyId) -> Result<Duration, Problem> {
+pub fn ttl(
+    fields: &mut Fields,
+    app: &ApiState,
+    strategy: StrategyKey,
+) -> Result<Duration, Problem> {
     let ttl = fields.take_or_default(&TTL)?.0;
     let name = strategy.row().name;
     if let Some(max) = app.backends.ttl_max(strategy.row()).filter(|max| ttl > *max) {
@@ -39,12 +43,12 @@ pub fn ttl(fields: &mut Fields, app: &ApiState, strategy: StrategyId) -> Result<
 }
 
 /// How often leases may be extended. Rejects extensions if the strategy cannot extend leases.
-pub fn extensions(fields: &mut Fields, strategy: StrategyId) -> Result<u32, Problem> {
+pub fn extensions(fields: &mut Fields, strategy: StrategyKey) -> Result<u32, Problem> {
     let extensions = fields.take_or_default(&EXTENSIONS)?.0;
     if extensions == 0 || strategy.row().extends_leases {
         return Ok(extensions);
     }
-    let extending = StrategyId::all().map(StrategyId::row).filter(|row| row.extends_leases);
+    let extending = StrategyKey::rows().filter(|row| row.extends_leases);
     let extending: Vec<&str> = extending.map(|row| row.name).collect();
     let name = strategy.row().name;
     let extending = extending.join(", ");
@@ -57,13 +61,13 @@ pub fn extensions(fields: &mut Fields, strategy: StrategyId) -> Result<u32, Prob
 }
 
 /// How the purchase is to misuse its lock. Rejects a mistake that does not apply to the strategy.
-pub fn mistake(fields: &mut Fields, strategy: StrategyId) -> Result<Option<Mistake>, Problem> {
+pub fn mistake(fields: &mut Fields, strategy: StrategyKey) -> Result<Option<Mistake>, Problem> {
     let Some(mistake) = fields.take(&MISTAKE)? else { return Ok(None) };
-    let applies = |id: &StrategyId| id.row().mistakes().any(|it| it == mistake);
+    let applies = |id: &StrategyKey| id.row().mistakes().any(|it| it == mistake);
     if applies(&strategy) {
         return Ok(Some(mistake));
     }
-    let locks: Vec<&str> = StrategyId::all().filter(applies).map(|id| id.row().name).collect();
+    let locks: Vec<&str> = StrategyKey::all().filter(applies).map(|id| id.row().name).collect();
     let locks = locks.join(", ");
     let mistakes: Vec<String> = strategy.row().mistakes().map(|it| it.name().to_owned()).collect();
     let lock = strategy.row().name;

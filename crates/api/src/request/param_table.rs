@@ -21,7 +21,7 @@ use locklab_locks::{
 };
 use locklab_shop::{
     product::{ITEMS_MAX, Item, Product},
-    strategy::StrategyId,
+    strategy_key::StrategyKey,
 };
 
 /// The parts of a parameter that do not depend on its type.
@@ -107,13 +107,13 @@ pub static HOLDER: Parameter<OrderId> = Parameter::new(
 );
 pub static QUANTITY: Parameter<Quantity> =
     Parameter::new("quantity", Some("1"), "The number of units to buy.");
-pub static LOCK: Parameter<StrategyId> = Parameter::new(
+pub static LOCK: Parameter<StrategyKey> = Parameter::new(
     "lock",
     Some("safe"),
     "The locking strategy to use. `/strategies` describes all of them.",
 )
 .alias("lock_strategy");
-pub static STORE_STRATEGY: Parameter<StrategyId> = Parameter::new(
+pub static STORE_STRATEGY: Parameter<StrategyKey> = Parameter::new(
     "lock",
     None,
     "The name of a strategy. The request then uses only the data store that holds that strategy's \

@@ -17,7 +17,7 @@ use locklab_locks::{
 use locklab_shop::{
     product::{Item, PRODUCT_NAME_PATTERN, PRODUCT_NAME_VALID, Product},
     stock::{KEEP_MIN, QUANTITY_MAX, STOCK_MAX, whole_number},
-    strategy::StrategyId,
+    strategy_key::StrategyKey,
 };
 
 const DELAY_MAX: Duration = Duration::from_secs(60);
@@ -301,7 +301,6 @@ impl NamedVariant for Format {}
 impl NamedVariant for LockOrder {}
 impl NamedVariant for Mistake {}
 impl NamedVariant for RetryPolicy {}
-impl NamedVariant for StrategyId {}
 
 impl<T: NamedVariant> Input for T {
     fn parse(text: &str) -> Option<Self> {
@@ -314,6 +313,20 @@ impl<T: NamedVariant> Input for T {
 
     fn schema() -> ObjectBuilder {
         Self::typed().enum_values(Some(names::<Self>()))
+    }
+}
+
+impl Input for StrategyKey {
+    fn parse(text: &str) -> Option<Self> {
+        text.parse().ok()
+    }
+
+    fn valid() -> Valid {
+        Valid::OneOf(Self::rows().map(|row| row.name.to_owned()).collect())
+    }
+
+    fn schema() -> ObjectBuilder {
+        Self::typed().enum_values(Some(Self::rows().map(|row| row.name)))
     }
 }
 

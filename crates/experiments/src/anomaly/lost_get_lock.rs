@@ -130,7 +130,7 @@ async fn check_ownership_first(
     if let Some(reason) = lab.backends().unavailable_reason(strategy.row()) {
         return Err(ScenarioError::NotMeasured(reason));
     }
-    let product = harness::product("anomaly", strategy)?;
+    let product = harness::product("anomaly", strategy.into())?;
     let shop = lab.shop();
     shop.reset(&product, 1, Some(strategy)).await?;
     let lock = format!("locklab:{product}");

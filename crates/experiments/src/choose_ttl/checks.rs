@@ -13,7 +13,7 @@ use locklab_report::{
     Part, Picture,
     picture::{Curve, Curves, Group},
 };
-use locklab_shop::{outcome::Outcome, strategy::StrategyId};
+use locklab_shop::{outcome::Outcome, strategy_key::StrategyKey};
 
 /// The TTLs that are listed, as multiples of the 99th percentile of hold times.
 const MULTIPLES: [f64; 8] = [0.5, 0.75, 1.0, 1.5, 2.0, 3.0, 5.0, 10.0];
@@ -32,7 +32,7 @@ const CAVEAT: &str = "This estimate ignores pauses that are longer than any samp
 pub const WORK_CAP: Duration = Duration::from_secs(1);
 
 pub struct Samples {
-    pub lock: StrategyId,
+    pub lock: StrategyKey,
     /// All hold times in ms, the shortest first.
     pub holds: Vec<f64>,
     /// The work from which more can be drawn, in ms, the shortest first.
@@ -46,8 +46,8 @@ pub struct Samples {
 
 impl Samples {
     /// Hold times and work are in ms, the shortest first.
-    pub fn new(args: &ChooseTtlArgs, holds: Vec<f64>, works: Vec<f64>) -> Self {
-        Self { lock: args.lock, holds, works, are_given: args.holds.is_some(), risk: args.risk }
+    pub fn new(args: &ChooseTtlArgs, lock: StrategyKey, holds: Vec<f64>, works: Vec<f64>) -> Self {
+        Self { lock, holds, works, are_given: args.holds.is_some(), risk: args.risk }
     }
 
     /// A quantile of the hold times, in ms.

@@ -20,12 +20,12 @@ use locklab_report::{LockOutcome, RunEntry};
 use locklab_shop::{
     measure::{cpu, sample},
     stock::STOCK_MAX,
-    strategy::StrategyId,
+    strategy_key::StrategyKey,
 };
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct Cell {
-    pub lock: StrategyId,
+    pub lock: StrategyKey,
     #[serde(rename = "retry")]
     pub policy: RetryPolicy,
 }
@@ -135,7 +135,7 @@ impl Cell {
         let product = harness.create_product(race.scenario, race.lock, race.units).await?;
         let plans = shuffled(load.buyers, seed, |buyer| {
             let until = Some(load.duration);
-            Plan { until, ..Plan::new(buyer, race.order(&product)) }
+            Plan { until, ..Plan::new(buyer, race.lock, race.order(&product)) }
         });
         let (entries, cpu_times) = if load.processes <= 1 {
             let before = self.cpu_times(&harness.lab, None);
@@ -161,7 +161,9 @@ impl Cell {
     pub async fn warm_up(self, harness: &Harness, load: &Load) -> Result<Vec<Plan>, ScenarioError> {
         let product = harness.create_product("warm-up", self.lock, STOCK_MAX).await?;
         let race = load.race(Self { policy: RetryPolicy::Fixed, ..self });
-        Ok((0..load.buyers).map(|buyer| Plan::new(buyer, race.order(&product))).collect())
+        Ok((0..load.buyers)
+            .map(|buyer| Plan::new(buyer, race.lock, race.order(&product)))
+            .collect())
     }
 
     fn cpu_times(self, lab: &Lab, processes: Option<&WorkerPool>) -> CpuTimes {

@@ -9,10 +9,10 @@ use crate::harness::expected_result::{
 };
 use locklab_locks::wait::RetryPolicy;
 use locklab_report::Part;
-use locklab_shop::strategy::StrategyId;
+use locklab_shop::strategy_key::StrategyKey;
 
 /// What a strategy promises under this load, if it is measured with these retry policies.
-pub fn guarantee(lock: StrategyId, load: &Load, policies: &[RetryPolicy]) -> Guarantee {
+pub fn guarantee(lock: StrategyKey, load: &Load, policies: &[RetryPolicy]) -> Guarantee {
     let policy = match most_demanding_policy(policies.iter().copied(), load.processes) {
         // Clients loop. If they outlast a lease, the effect is that of a retry.
         RetryPolicy::None if load.duration > load.ttl => RetryPolicy::Fixed,
@@ -21,7 +21,7 @@ pub fn guarantee(lock: StrategyId, load: &Load, policies: &[RetryPolicy]) -> Gua
     Guarantee::listed(&load.race(Cell { lock, policy }))
 }
 
-pub fn judge(part: &mut Part, lock: StrategyId, load: &Load, samples: &[&Sample]) {
+pub fn judge(part: &mut Part, lock: StrategyKey, load: &Load, samples: &[&Sample]) {
     samples.iter().for_each(|it| part.did(lock.row().name, it.did));
     let policies: Vec<RetryPolicy> = samples.iter().map(|it| it.cell.policy).collect();
     let guarantee = guarantee(lock, load, &policies);
@@ -76,6 +76,7 @@ mod tests {
     use tokio::time::Duration;
 
     use super::*;
+    use locklab_shop::strategy::StrategyId;
 
     #[test]
     fn uncontended_expiry_is_not_expected_to_oversell() {
@@ -83,7 +84,7 @@ mod tests {
         let promised = |duration, policies: &[RetryPolicy]| {
             let load =
                 Load { buyers: 8, duration, work, ttl, base: short, cap: short, processes: 1 };
-            guarantee(StrategyId::Safe, &load, policies)
+            guarantee(StrategyId::Safe.into(), &load, policies)
         };
         assert_eq!(promised(short, &[RetryPolicy::None]), Guarantee::ExactWithinTtl);
         assert_eq!(

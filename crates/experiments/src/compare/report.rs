@@ -8,10 +8,7 @@ use locklab_report::{
     picture::Group,
     summary::{Summary, rough},
 };
-use locklab_shop::{
-    measure::sample,
-    strategy::{Family, StrategyId},
-};
+use locklab_shop::{measure::sample, strategy::Family, strategy_key::StrategyKey};
 
 const UNKNOWN: &str = "–";
 
@@ -79,7 +76,7 @@ fn title(strategies: usize, policies: &[RetryPolicy], load: &Load) -> String {
 }
 
 pub fn side_by_side(
-    locks: &[StrategyId],
+    locks: &[StrategyKey],
     policies: &[RetryPolicy],
     load: &Load,
     samples: &[Sample],
@@ -192,7 +189,7 @@ fn contenders(samples: &[Sample]) -> Vec<CellSamples<'_>> {
 }
 
 /// For each strategy, the retry policy under which it sold most in its median run.
-fn best<'a>(locks: &[StrategyId], samples: &'a [Sample]) -> Vec<CellSamples<'a>> {
+fn best<'a>(locks: &[StrategyKey], samples: &'a [Sample]) -> Vec<CellSamples<'a>> {
     let speed = |of: &CellSamples<'_>| sample::median(&of.values(|it| it.sold_per_s));
     let mut best = contenders(samples);
     best.sort_by(|one, other| speed(other).total_cmp(&speed(one)));

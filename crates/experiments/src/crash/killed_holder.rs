@@ -23,10 +23,7 @@ use locklab_report::{
     Part, Picture, RunEntry, counted,
     timeline::{EXPIRY, Lane, Mark, Shade},
 };
-use locklab_shop::{
-    order::Order,
-    strategy::{Family, StrategyId},
-};
+use locklab_shop::{order::Order, strategy::Family, strategy_key::StrategyKey};
 
 /// Units on sale when the holder is killed.
 const UNITS: u64 = 5;
@@ -38,14 +35,18 @@ const BASE: Duration = Duration::from_millis(10);
 pub async fn kill(
     harness: &Harness,
     ttl: Duration,
-    lock: StrategyId,
+    lock: StrategyKey,
     run: u32,
     part: &mut Part,
 ) -> Result<Option<f64>, ScenarioError> {
     let product = harness.create_product("crash", lock, UNITS).await?;
     let plan = |buyer, wait| {
         let retry = holder_process::fixed_retry(BASE, wait);
-        Plan::new(buyer, Order { ttl, patience: retry, ..Order::of(lock, product.clone()) })
+        Plan::new(
+            buyer,
+            lock,
+            Order { ttl, patience: retry, ..Order::of(lock.base(), product.clone()) },
+        )
     };
     let step = holder_process::first_supported_step(lock, &[Step::BeforeWrite, Step::Take])
         .unwrap_or(Step::Write);
@@ -95,7 +96,7 @@ const NEXT_BUYER: &str = "next buyer";
 
 /// A holder that was killed, and the buyers who came before and after.
 struct Killed {
-    lock: StrategyId,
+    lock: StrategyKey,
     ttl: Duration,
     victim_id: String,
     /// When the holder was started, in nanoseconds by the machine's clock.

@@ -17,10 +17,7 @@ use crate::{
 use locklab_cli::CrashArgs;
 use locklab_locks::wait::RetryOptions;
 use locklab_report::{Part, Picture, Run, RunEntry};
-use locklab_shop::{
-    order::Order,
-    strategy::{Expected, StrategyId},
-};
+use locklab_shop::{order::Order, strategy::Expected, strategy_key::StrategyKey};
 
 /// How much later than the holder the next buyer comes.
 const ARRIVAL_DELAY: Duration = Duration::from_millis(100);
@@ -32,8 +29,8 @@ async fn run_buyers(
 ) -> Result<(Vec<RunEntry>, FinalState), ScenarioError> {
     let product = harness.create_product(race.scenario, race.lock, race.units).await?;
     let retry = RetryOptions::default();
-    let holder = Plan::new(0, Order { patience: retry, ..race.order(&product) });
-    let next = Plan { after: ARRIVAL_DELAY, ..Plan::new(1, race.order(&product)) };
+    let holder = Plan::new(0, race.lock, Order { patience: retry, ..race.order(&product) });
+    let next = Plan { after: ARRIVAL_DELAY, ..Plan::new(1, race.lock, race.order(&product)) };
     let entries = race::run(harness, vec![holder, next], race.processes).await?;
     let final_state = FinalState::of(&harness.lab, &product, race.lock).await?;
     Ok((entries, final_state))
@@ -48,7 +45,7 @@ fn names(entries: &[RunEntry]) -> BTreeMap<&str, &'static str> {
 pub async fn run_ttl_edge(
     harness: &Harness,
     args: &CrashArgs,
-    lock: StrategyId,
+    lock: StrategyKey,
     part: &mut Part,
 ) -> Vec<Run> {
     let CrashArgs { ttl, work, .. } = *args;

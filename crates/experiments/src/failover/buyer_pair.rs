@@ -25,6 +25,7 @@ use locklab_shop::{
     outcome::Outcome,
     product::Product,
     strategy::{Family, StrategyId, server::Backend},
+    strategy_key::StrategyKey,
 };
 
 /// The TTL of a lease that must outlive the failover.
@@ -42,6 +43,7 @@ pub struct Pair {
     pub product: Product,
     /// The first buyer's order: one unit.
     pub order: Order,
+    lock: StrategyKey,
     monitor: StallMonitor,
 }
 
@@ -70,10 +72,10 @@ impl Pair {
             Family::Lock => StrategyId::PostgresRow,
             Family::LockFree => lock,
         };
-        let product = product("failover", lock)?;
+        let product = product("failover", lock.into())?;
         let elsewhere = Some(store_strategy.row().store);
         let order = Order { ttl: TTL, elsewhere, ..Order::of(lock, product.clone()) };
-        let pair = Self { labs, product, order, monitor: StallMonitor::start() };
+        let pair = Self { labs, product, order, lock: lock.into(), monitor: StallMonitor::start() };
         for buyer in 0..pair.labs.len() {
             pair.until_ready(buyer).await?;
         }
@@ -84,7 +86,7 @@ impl Pair {
     /// Waits until the lab of a buyer has its lock and its stock.
     pub async fn until_ready(&self, buyer: usize) -> Result<(), ScenarioError> {
         let backends = self.labs[buyer].backends();
-        let lock = self.order.strategy.row();
+        let lock = self.lock.row();
         until("the lock backend is available", async || {
             backends.unavailable_reason(lock).is_none()
         })
@@ -135,8 +137,7 @@ impl Pair {
             self.until_read(buyer).await?;
         }
         let Self { labs, product, order, .. } = self;
-        let final_state =
-            FinalState::of_store(&labs, &product, order.strategy, order.store()).await?;
+        let final_state = FinalState::of_store(&labs, &product, self.lock, order.store()).await?;
         join_all(labs.into_iter().map(|lab| lab.close())).await;
         Ok(final_state)
     }
@@ -149,8 +150,7 @@ impl Pair {
         conditions: Value,
     ) -> Result<TwoBuyerRun, ScenarioError> {
         let first = self.order.id.clone();
-        let margin =
-            if self.order.strategy == StrategyId::Redlock { NODE_TIMEOUT } else { ACQUIRE_TIMEOUT };
+        let margin = if self.lock == StrategyId::Redlock { NODE_TIMEOUT } else { ACQUIRE_TIMEOUT };
         let schedule = self.monitor.schedule(margin);
         let final_state = self.close().await?;
         let name = |id: &str| if id == first.as_str() { "first buyer" } else { "second buyer" };

@@ -232,7 +232,7 @@ mod tests {
         let retry = RetryOptions::default();
         Race {
             scenario,
-            lock,
+            lock: lock.into(),
             units: 1,
             buyers: 50,
             processes: 1,
@@ -260,7 +260,7 @@ mod tests {
         ] {
             let lock: StrategyId = name.parse().unwrap();
             let promises = [&race(), &spread, &late]
-                .map(|race| Guarantee::listed(&Race { lock, ..race.clone() }));
+                .map(|race| Guarantee::listed(&Race { lock: lock.into(), ..race.clone() }));
             assert_eq!(promises, [in_calm, when_spread, when_late], "{name}");
         }
         // Without retries, or in a FIFO queue, no buyer arrives after the lease has expired.
@@ -345,7 +345,7 @@ mod tests {
 
     #[test]
     fn unsafe_strategy_without_an_oversell_is_unknown() {
-        let unlocked = Race { lock: StrategyId::None, ..race() };
+        let unlocked = Race { lock: StrategyId::None.into(), ..race() };
         let met = |run| met(Guarantee::Oversell, &unlocked, &[run]);
         assert_eq!(met(run(1, true)), CheckResult::Unknown);
         assert_eq!(met(run(2, true)), CheckResult::No, "the audit missed it");

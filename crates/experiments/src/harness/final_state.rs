@@ -16,7 +16,8 @@ use locklab_shop::{
     outcome::Outcome,
     product::Product,
     stock::ledger::Tally,
-    strategy::{StrategyId, server::Store},
+    strategy::server::Store,
+    strategy_key::StrategyKey,
 };
 
 pub struct FinalState {
@@ -26,12 +27,16 @@ pub struct FinalState {
     /// The number of records that the store has dropped.
     pub dropped: u64,
     product: Product,
-    lock: StrategyId,
+    lock: StrategyKey,
 }
 
 impl FinalState {
     /// Flushes this lab's records, then reads the store.
-    pub async fn of(lab: &Lab, product: &Product, lock: StrategyId) -> Result<Self, ScenarioError> {
+    pub async fn of(
+        lab: &Lab,
+        product: &Product,
+        lock: StrategyKey,
+    ) -> Result<Self, ScenarioError> {
         Self::of_all(std::slice::from_ref(lab), product, lock).await
     }
 
@@ -39,7 +44,7 @@ impl FinalState {
     pub async fn of_all(
         labs: &[Lab],
         product: &Product,
-        lock: StrategyId,
+        lock: StrategyKey,
     ) -> Result<Self, ScenarioError> {
         Self::of_store(labs, product, lock, lock.row().store).await
     }
@@ -48,7 +53,7 @@ impl FinalState {
     pub async fn of_store(
         labs: &[Lab],
         product: &Product,
-        lock: StrategyId,
+        lock: StrategyKey,
         store: Store,
     ) -> Result<Self, ScenarioError> {
         for lab in labs {

@@ -16,7 +16,7 @@ use locklab_locks::{
     wait::{RetryOptions, RetryPolicy},
 };
 use locklab_report::RunEntry;
-use locklab_shop::{measure::clock, strategy::StrategyId};
+use locklab_shop::{measure::clock, strategy_key::StrategyKey};
 
 /// The process of a paused lock holder.
 pub struct Holder {
@@ -69,7 +69,7 @@ impl Holder {
 }
 
 /// The first of these steps that purchases under the strategy have.
-pub fn first_supported_step(strategy: StrategyId, steps: &[Step]) -> Option<Step> {
+pub fn first_supported_step(strategy: StrategyKey, steps: &[Step]) -> Option<Step> {
     steps.iter().copied().find(|step| strategy.row().steps.contains(step))
 }
 

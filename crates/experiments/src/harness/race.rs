@@ -22,7 +22,7 @@ use locklab_locks::{
     wait::{RetryOptions, RetryPolicy},
 };
 use locklab_report::{RunEntry, counted};
-use locklab_shop::{order::Order, product::Product, strategy::StrategyId};
+use locklab_shop::{order::Order, product::Product, strategy_key::StrategyKey};
 
 /// The maximum number of races to get a conclusive one.
 pub const RACES_MAX: u32 = 20;
@@ -31,7 +31,7 @@ pub const RACES_MAX: u32 = 20;
 #[derive(Debug, Clone)]
 pub struct Race {
     pub scenario: &'static str,
-    pub lock: StrategyId,
+    pub lock: StrategyKey,
     pub units: u64,
     /// How many buyers there are. Each wants one unit.
     pub buyers: u32,
@@ -74,7 +74,7 @@ impl Race {
         let delay = self.work;
         let ttl = self.ttl;
         let retry = self.patience.clone();
-        Order { delay, ttl, patience: retry, ..Order::of(self.lock, product.clone()) }
+        Order { delay, ttl, patience: retry, ..Order::of(self.lock.base(), product.clone()) }
     }
 
     /// Runs the race once. Returns all purchases and the final state. The order of the buyers and
@@ -98,7 +98,7 @@ impl Race {
         let plan = |buyer| Plan {
             faults: faults.to_vec(),
             mistake: self.mistake,
-            ..Plan::new(buyer, self.order(&product))
+            ..Plan::new(buyer, self.lock, self.order(&product))
         };
         let plans = shuffled(self.buyers, seed, plan);
         let entries = run(harness, plans, self.processes).await?;

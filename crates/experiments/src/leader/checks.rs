@@ -11,7 +11,7 @@ use locklab_report::{
 };
 use locklab_shop::{
     history::trace::{Trace, Traces},
-    strategy::StrategyId,
+    strategy_key::StrategyKey,
 };
 
 /// Adds a check based on the history. If records were `dropped`, it is inconclusive unless the
@@ -33,7 +33,7 @@ fn check(
 
 pub fn judge(
     part: &mut Part,
-    strategy: StrategyId,
+    strategy: StrategyKey,
     handovers: &[Handover],
     log: &ElectionLog,
     final_state: &FinalState,

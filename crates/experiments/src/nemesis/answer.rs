@@ -62,13 +62,13 @@ mod tests {
             ..Record::default()
         };
         let records = [
-            record(StrategyId::None, &[Exclusion::Control]),
+            record(StrategyId::None.into(), &[Exclusion::Control]),
             record(
-                StrategyId::Safe,
+                StrategyId::Safe.into(),
                 &[Exclusion::LeaseExpired, Exclusion::Fault(FaultName::RedisKill)],
             ),
-            record(StrategyId::Redlock, &[Exclusion::LeaseExpired]),
-            record(StrategyId::Atomic, &[]),
+            record(StrategyId::Redlock.into(), &[Exclusion::LeaseExpired]),
+            record(StrategyId::Atomic.into(), &[]),
         ];
         assert_eq!(
             answer(&report(Some(true)), &records, 3),

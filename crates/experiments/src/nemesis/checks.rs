@@ -13,10 +13,7 @@ use super::{
 };
 use crate::{AGAIN, ScenarioError, until};
 use locklab_cli::FaultName;
-use locklab_shop::{
-    outcome::Outcome,
-    strategy::{Family, StrategyId},
-};
+use locklab_shop::{outcome::Outcome, strategy::Family, strategy_key::StrategyKey};
 
 /// How long to wait for a lock that should be free.
 const HELD_MAX: Duration = Duration::from_secs(4);
@@ -35,7 +32,7 @@ pub enum Exclusion {
 /// The findings on one strategy.
 #[derive(Default)]
 pub struct Record {
-    pub lock: StrategyId,
+    pub lock: StrategyKey,
     /// The client-side totals over all its products.
     pub count: Count,
     /// How many ledgers were read, and how many were lost.

@@ -346,9 +346,12 @@ mod tests {
             let exemptions = passes.filter(|check| check.seen.contains("was not checked")).count();
             (exemptions, recoveries(&records, &phases).unwrap().rows[0][1].clone())
         };
-        assert_eq!(report(StrategyId::Naive, None), (2, "unknown".to_owned()));
-        assert_eq!(report(StrategyId::Safe, None), (0, "never".to_owned()));
-        assert_eq!(report(StrategyId::Safe, Some(Duration::from_secs(1))), (0, "1.0".to_owned()));
+        assert_eq!(report(StrategyId::Naive.into(), None), (2, "unknown".to_owned()));
+        assert_eq!(report(StrategyId::Safe.into(), None), (0, "never".to_owned()));
+        assert_eq!(
+            report(StrategyId::Safe.into(), Some(Duration::from_secs(1))),
+            (0, "1.0".to_owned())
+        );
     }
 
     #[test]
@@ -357,7 +360,10 @@ mod tests {
             let mut part = Part::new("a run");
             let lock = StrategyId::None;
             let ledgers = (ledgers, 0);
-            check_guarantee(&mut part, &Record { lock, ledgers, excused, ..Record::default() });
+            check_guarantee(
+                &mut part,
+                &Record { lock: lock.into(), ledgers, excused, ..Record::default() },
+            );
             part.checks[0].met
         };
         assert_eq!(met(0, 0), CheckResult::Unknown, "it was stopped before anything was judged");
@@ -383,10 +389,18 @@ mod tests {
         };
         let atomic = StrategyId::Atomic;
         let replies = [FaultName::RedisReplies];
-        assert_eq!(met(atomic, &replies, &[], 0), Some((CheckResult::Unknown, true)));
-        assert_eq!(met(atomic, &replies, &replies, 0), Some((CheckResult::Unknown, false)));
-        assert_eq!(met(atomic, &replies, &replies, 2), Some((CheckResult::Yes, false)));
-        assert_eq!(met(atomic, &[FaultName::RedisKill], &[], 0), None, "it was not selected");
-        assert_eq!(met(StrategyId::PostgresAtomic, &replies, &replies, 0), None, "it cannot");
+        assert_eq!(met(atomic.into(), &replies, &[], 0), Some((CheckResult::Unknown, true)));
+        assert_eq!(met(atomic.into(), &replies, &replies, 0), Some((CheckResult::Unknown, false)));
+        assert_eq!(met(atomic.into(), &replies, &replies, 2), Some((CheckResult::Yes, false)));
+        assert_eq!(
+            met(atomic.into(), &[FaultName::RedisKill], &[], 0),
+            None,
+            "it was not selected"
+        );
+        assert_eq!(
+            met(StrategyId::PostgresAtomic.into(), &replies, &replies, 0),
+            None,
+            "it cannot"
+        );
     }
 }

@@ -37,8 +37,7 @@ use locklab_lab::{
     http_client::{self, ask},
 };
 use locklab_shop::{
-    backends::version::ServerVersion,
-    strategy::{StrategyId, server::Backend},
+    backends::version::ServerVersion, strategy::server::Backend, strategy_key::StrategyKey,
 };
 
 /// The number of Locklab instances.
@@ -68,10 +67,10 @@ impl Testbed {
     /// together with the strategies that need them, and are returned with the reason.
     pub async fn open(
         config: &Config,
-        locks: &[StrategyId],
+        locks: &[StrategyKey],
         faults: &[FaultName],
     ) -> Result<(Self, Vec<(Backend, String)>), ScenarioError> {
-        let used_by = |lock: &StrategyId| [lock.row().backend, lock.row().store.into()];
+        let used_by = |lock: &StrategyKey| [lock.row().backend, lock.row().store.into()];
         let is_needed = |backend: &Backend| {
             // Locklab itself needs the Redis of the stock.
             *backend == Backend::Redis || locks.iter().any(|lock| used_by(lock).contains(backend))
@@ -91,8 +90,8 @@ impl Testbed {
                 Err(error) => absent.push((backend, error.to_string())),
             }
         }
-        let lacks = |lock: &StrategyId| absent.iter().any(|(it, _)| used_by(lock).contains(it));
-        let locks: Vec<StrategyId> = locks.iter().copied().filter(|lock| !lacks(lock)).collect();
+        let lacks = |lock: &StrategyKey| absent.iter().any(|(it, _)| used_by(lock).contains(it));
+        let locks: Vec<StrategyKey> = locks.iter().copied().filter(|lock| !lacks(lock)).collect();
         if locks.is_empty() {
             let reasons: Vec<String> = absent.into_iter().map(|(_, reason)| reason).collect();
             return Err(ScenarioError::NotMeasured(reasons.join("; ")));
@@ -137,7 +136,7 @@ impl Testbed {
     }
 
     /// Waits until every Locklab instance reports that a strategy is available.
-    pub async fn until_available(&self, lock: StrategyId) -> Result<(), ScenarioError> {
+    pub async fn until_available(&self, lock: StrategyKey) -> Result<(), ScenarioError> {
         let name = lock.row().name;
         for server in &self.locklabs {
             poll(&format!("`{name}` is available"), async || {

@@ -21,7 +21,7 @@ use crate::{ScenarioError, harness::product};
 use locklab_cli::FaultName;
 use locklab_lab::http_client::ask;
 use locklab_report::timeline::{Shade, Span};
-use locklab_shop::{measure::clock, strategy::StrategyId};
+use locklab_shop::{measure::clock, strategy_key::StrategyKey};
 
 /// The stock of a product. It is small, so that clients often race for the last units.
 const UNITS: u64 = 50;
@@ -48,7 +48,7 @@ pub struct Workload {
 
 /// The products of one strategy, one after the other.
 pub struct StrategyProducts {
-    pub lock: StrategyId,
+    pub lock: StrategyKey,
     batch: RwLock<Arc<Batch>>,
     /// Earlier products that await their audit.
     pub past: Mutex<Vec<Arc<Batch>>>,
@@ -70,7 +70,7 @@ pub struct Batch {
 
 impl Batch {
     fn new(
-        lock: StrategyId,
+        lock: StrategyKey,
         fault: Option<FaultName>,
         units: u64,
     ) -> Result<Arc<Self>, ScenarioError> {
@@ -81,7 +81,7 @@ impl Batch {
 }
 
 impl StrategyProducts {
-    fn new(lock: StrategyId) -> Result<Self, ScenarioError> {
+    fn new(lock: StrategyKey) -> Result<Self, ScenarioError> {
         Ok(Self {
             lock,
             batch: RwLock::new(Batch::new(lock, None, UNITS)?),
@@ -114,7 +114,7 @@ impl StrategyProducts {
 
 impl Workload {
     /// A workload without servers, whose products are not on sale yet.
-    pub fn new(locks: &[StrategyId]) -> Result<Self, ScenarioError> {
+    pub fn new(locks: &[StrategyKey]) -> Result<Self, ScenarioError> {
         let strategies =
             locks.iter().map(|&lock| StrategyProducts::new(lock)).collect::<Result<_, _>>()?;
         let ledgers = Semaphore::new(CONCURRENT_AUDITS);
@@ -161,7 +161,7 @@ impl Workload {
     /// Fetches `/audit` for a product. `None` if the store has lost it.
     pub async fn audit(
         &self,
-        lock: StrategyId,
+        lock: StrategyKey,
         product: &str,
     ) -> Result<Option<AuditReply>, ScenarioError> {
         let path = format!("/audit/{product}?lock={}", lock.row().name);

@@ -96,7 +96,7 @@ async fn run_buyers(
         stock.set_mode(LinkMode::All).await?;
     }
     until("Redis is reachable again", async || redis.health().is_up()).await?;
-    let final_state = FinalState::of_all(&labs, &product, lock).await?;
+    let final_state = FinalState::of_all(&labs, &product, lock.into()).await?;
     for lab in labs {
         lab.close().await;
     }

@@ -207,7 +207,7 @@ impl Ensemble {
         }
         // The remaining stock could not be sold without a quorum.
         clients.until_sold_out().await?;
-        let final_state = FinalState::of(&self.lab, &product, lock).await?;
+        let final_state = FinalState::of(&self.lab, &product, lock.into()).await?;
         let claim = format!("when {what}, every unit is sold exactly once");
         part.check(claim, final_state.numbers(), final_state.is_exact(args.purchases));
         let conditions =

@@ -190,7 +190,7 @@ async fn run_buyers(
     let second = Order { patience: fixed_retry(BASE, wait.min(SECOND_WAIT)), ..order() };
     let second = testbed.labs[1].shop().purchase(&second).await;
     let (first, _) = first.end().await?;
-    let final_state = FinalState::of_all(&testbed.labs, &product, lock).await?;
+    let final_state = FinalState::of_all(&testbed.labs, &product, lock.into()).await?;
     let receipts = [first, second];
     let timeline = final_state.timeline(|_| None);
     let descriptions = receipts.each_ref().map(format_receipt);

@@ -79,7 +79,7 @@ pub async fn pause(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
         // An audit request makes the server flush its records.
         let audit = format!("/audit/{product}?lock={name}");
         ask(stale.address(), Method::GET, &audit).await.map_err(io::Error::other)?;
-        let final_state = FinalState::of_all(&testbed.labs, &product, lock).await?;
+        let final_state = FinalState::of_all(&testbed.labs, &product, lock.into()).await?;
         let outcomes = [Outcome::deserialize(&reply["outcome"]).unwrap_or_default(), sale.outcome];
         let is_as_expected = match outcomes {
             [Outcome::Fenced, Outcome::Sold] => is_fenced(lock) && final_state.is_exact(1),

@@ -65,18 +65,18 @@ async fn interleave(trial: Trial<'_>) -> Result<Observed, ScenarioError> {
     let order = |ttl, wait| Order {
         ttl,
         patience: holder_process::fixed_retry(RETRY_DELAY, wait),
-        ..Order::of(lock, product.clone())
+        ..Order::of(lock.base(), product.clone())
     };
     let monitor = StallMonitor::start();
     let not_measured = |buyer, margin, fix: &str| {
         let excuse = monitor.schedule(margin).excuse().unwrap_or_else(|| fix.to_owned());
         ScenarioError::NotMeasured(format!("the {buyer} lost its lock before its write. {excuse}"))
     };
-    let plan = Plan::new(0, order(ttl, SLACK));
+    let plan = Plan::new(0, lock, order(ttl, SLACK));
     let mut first = Holder::start(harness, plan, Step::Release, PAUSE_MAX).await?;
     // The signal also stops the renewals of `watchdog`.
     let stopped_ns = first.signal(Signal::SIGSTOP)?;
-    let plan = Plan::new(1, order(LONG_TTL, ttl + SLACK));
+    let plan = Plan::new(1, lock, order(LONG_TTL, ttl + SLACK));
     let mut second = Holder::start(harness, plan, Step::Write, PAUSE_MAX).await?;
     time::sleep(GAP).await;
 
@@ -85,7 +85,7 @@ async fn interleave(trial: Trial<'_>) -> Result<Observed, ScenarioError> {
     let first = first.entry().await?;
     let is_deleted = trial.holder().await?.is_none();
 
-    let third = Plan::new(2, Order { delay: GAP, ..order(LONG_TTL, GAP) });
+    let third = Plan::new(2, lock, Order { delay: GAP, ..order(LONG_TTL, GAP) });
     let third = holder_process::buy(harness, third).await?;
     time::sleep(GAP).await;
     second.resume().await?;

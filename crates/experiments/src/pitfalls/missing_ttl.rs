@@ -27,10 +27,10 @@ const TTLS_AWAITED: u32 = 3;
 
 pub(super) async fn run(trial: Trial<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let Trial { harness, lock, ttl, product, number } = trial;
-    let order = || Order::of(lock, product.clone());
+    let order = || Order::of(lock.base(), product.clone());
     let step = holder_process::first_supported_step(lock, &[Step::BetweenSetnxAndExpire])
         .unwrap_or(Step::AfterAcquire);
-    let plan = Plan::new(0, Order { ttl, ..order() });
+    let plan = Plan::new(0, lock, Order { ttl, ..order() });
     let first_id = plan.order.id.as_str().to_owned();
     let mut first = Holder::start(harness, plan, step, PAUSE_MAX).await?;
     let killed_ns = first.signal(Signal::SIGKILL)?;
@@ -48,7 +48,7 @@ pub(super) async fn run(trial: Trial<'_>, part: &mut Part) -> Result<(), Scenari
     };
     let wait = if expires_ns.is_some() { ttl + SLACK } else { ttl * TTLS_AWAITED };
     let next = Order { patience: holder_process::fixed_retry(RETRY_DELAY, wait), ..order() };
-    let next = holder_process::buy(harness, Plan::new(1, next)).await?;
+    let next = holder_process::buy(harness, Plan::new(1, lock, next)).await?;
     let is_stuck = trial.holder().await?.is_some_and(|holder| holder.ends == Expiry::Never);
     let final_state = FinalState::of(&harness.lab, product, lock).await?;
 

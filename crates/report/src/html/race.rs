@@ -17,7 +17,7 @@ use crate::{
     timeline::{ITEM, Lane, SOLD, TOO_MUCH, duration},
 };
 use locklab_locks::{mistake::Mistake, wait::RetryPolicy};
-use locklab_shop::{outcome::Outcome, strategy::StrategyId};
+use locklab_shop::{outcome::Outcome, strategy_key::StrategyKey};
 
 /// The width of a timeline that has another one beside it, in pixels.
 const TIMELINE_WIDTH: i32 = 556;
@@ -38,7 +38,7 @@ pub enum View {
 /// One strategy's part of a report.
 pub struct StrategyRace<'a> {
     scenario: &'a str,
-    strategy: StrategyId,
+    strategy: StrategyKey,
     conditions: &'a str,
     part: &'a Part,
     /// The worst of its runs.
@@ -54,7 +54,7 @@ pub fn is_single_strategy(part: &Part) -> bool {
 }
 
 /// The strategy and the conditions in a part's title.
-fn subject(part: &Part) -> Option<(StrategyId, &str)> {
+fn subject(part: &Part) -> Option<(StrategyKey, &str)> {
     let (name, conditions) = part.title.split_once(": ")?;
     Some((name.parse().ok()?, conditions))
 }

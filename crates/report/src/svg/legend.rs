@@ -4,7 +4,10 @@ use maud::{Markup, html};
 
 use super::shapes::{FAINT, Font, PLAIN, Point, SIZE, line, text, width, wrapped};
 use crate::plural::counted;
-use locklab_shop::strategy::{StrategyId, details};
+use locklab_shop::{
+    strategy::{StrategyId, details},
+    strategy_key::StrategyKey,
+};
 
 /// The height of a row, in pixels.
 const ROW: i32 = 20;
@@ -42,8 +45,10 @@ pub struct Stroke {
 impl Stroke {
     /// The strategy's style if the line is named after one, otherwise a style chosen by `number`.
     pub fn new(number: usize, name: &str) -> Self {
-        match name.parse::<StrategyId>() {
-            Ok(id) => Self { colour: colour_of(id), dashes: DASHES[id as usize % DASHES.len()] },
+        match name.parse::<StrategyKey>() {
+            Ok(id) => {
+                Self { colour: id.details().colour, dashes: DASHES[id.index() % DASHES.len()] }
+            }
             Err(_) => Self {
                 colour: COLOURS[number % COLOURS.len()],
                 dashes: DASHES[(number / COLOURS.len()) % DASHES.len()],

@@ -16,7 +16,8 @@ use locklab_shop::{
     },
     outcome::Outcome,
     stock::ledger::Tally,
-    strategy::{Family, StrategyId},
+    strategy::Family,
+    strategy_key::StrategyKey,
 };
 
 /// The title if no buyer held a lock.
@@ -124,7 +125,7 @@ pub fn without_row_lock(mut timeline: Timeline) -> Timeline {
 
 /// Whether the order's only lock is a row lock.
 fn locks_rows(trace: &Trace<'_>) -> bool {
-    let strategy = trace.invoked().and_then(|(it, _)| it.origin.lock.parse::<StrategyId>().ok());
+    let strategy = trace.invoked().and_then(|(it, _)| it.origin.lock.parse::<StrategyKey>().ok());
     strategy.is_some_and(|id| id.row().family == Family::LockFree && id.row().locks_rows())
 }
 
@@ -182,7 +183,7 @@ fn read_marks<'a>(trace: &'a Trace<'_>) -> impl Iterator<Item = Mark> + 'a {
 /// from sending the atomic statement, until the reply.
 fn lock_free_lane(tally: &Tally, sales: &BTreeMap<i64, u64>, trace: &Trace<'_>) -> Option<Lane> {
     let (invoked, _) = trace.invoked()?;
-    let row = invoked.origin.lock.parse::<StrategyId>().ok()?.row();
+    let row = invoked.origin.lock.parse::<StrategyKey>().ok()?.row();
     let is_alone = row.steps.contains(&Step::Take) || row.locks_rows();
     if row.family != Family::LockFree || !is_alone {
         return None;
@@ -239,7 +240,7 @@ fn lane(tally: &Tally, sales: &BTreeMap<i64, u64>, trace: &Trace<'_>) -> Option<
         marks.extend(mistake.map(|mark| Mark { at_ns: from_ns, letter: mark.letter }));
         // A lease expires unless a release, a revocation or a closed connection ended it first. Its
         // last renewed deadline is recorded with its release.
-        let row = lease.origin.lock.parse::<StrategyId>().map(StrategyId::row);
+        let row = lease.origin.lock.parse::<StrategyKey>().map(StrategyKey::row);
         let may_last = lease.released.is_none()
             && row.is_ok_and(|row| row.renews_leases || row.extends_leases);
         let over = lease.until_ns.filter(|at_ns| !may_last && *at_ns == lease.stood_until());

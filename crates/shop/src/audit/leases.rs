@@ -18,7 +18,7 @@ use crate::{
         lease::{HeldLease, Released},
         trace::Traces,
     },
-    strategy::StrategyId,
+    strategy_key::StrategyKey,
 };
 
 /// The counts of double grants and stale holders.
@@ -116,7 +116,7 @@ fn describe_overlap(
 /// Where the lock of a lease is: leases of the same place keep each other out.
 fn lock_backend<'a>(lease: &HeldLease<'a>) -> &'a str {
     let lock = lease.origin.lock;
-    lock.parse::<StrategyId>().map_or(lock, |id| id.row().lock_place())
+    lock.parse::<StrategyKey>().map_or(lock, |id| id.row().lock_place())
 }
 
 /// Does the same as [`overlaps`] for the validity periods of leases, but only counts pairs of the

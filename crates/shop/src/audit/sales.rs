@@ -19,7 +19,7 @@ use crate::{
     },
     history::trace::{ConfirmedSale, End, Read, Trace, Traces},
     stock::ledger::Tally,
-    strategy::StrategyId,
+    strategy_key::StrategyKey,
 };
 
 /// What the sales of a history add up to.
@@ -173,7 +173,7 @@ fn regressions(tally: &Tally, sales: &[OrderSale<'_, '_>]) -> Vec<String> {
     let mut by_issuer: HashMap<&str, Option<(u64, &OrderSale<'_, '_>)>> = HashMap::new();
     for (sold, is_rolled_back) in sales.iter().zip(rolled_back(tally, sales)) {
         let Some(token) = sold.sale.fencing_token else { continue };
-        let strategy = sold.sale.origin.lock.parse::<StrategyId>();
+        let strategy = sold.sale.origin.lock.parse::<StrategyKey>();
         let issuer = strategy.map_or("", |id| id.row().backend.into());
         let newest = by_issuer.entry(issuer).or_default();
         match newest.filter(|(newer, _)| token < *newer) {

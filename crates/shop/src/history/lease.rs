@@ -7,7 +7,8 @@ use crate::{
         store_clock::StoreClock,
         trace::{Origin, Trace, TracedEvent, Traces},
     },
-    strategy::{Expected, StrategyId},
+    strategy::Expected,
+    strategy_key::StrategyKey,
 };
 use locklab_locks::mistake::Mistake;
 
@@ -140,7 +141,7 @@ impl HeldLease<'_> {
     pub fn stood_until(&self) -> u64 {
         let released = self.released.map(|released| released.since_ns);
         // Some locks end with the connection of a holder that dies, long before the deadline.
-        let lock = self.origin.lock.parse::<StrategyId>();
+        let lock = self.origin.lock.parse::<StrategyKey>();
         let ends_early = lock.is_ok_and(|id| id.row().expected == Expected::ExactWhileConnected);
         let until = self.until_ns.filter(|_| match self.released {
             // A connection that was there to release the lock has held it until then.

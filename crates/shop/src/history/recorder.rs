@@ -27,6 +27,7 @@ use crate::{
     run_id::RunId,
     stock::{PendingRecord, ledger::Generation},
     strategy::{StrategyId, server::Store},
+    strategy_key::StrategyKey,
 };
 use locklab_locks::{
     lease::suspension::Suspension, metrics::Registry, mistake::Mistake, token::OwnerToken,
@@ -116,8 +117,12 @@ impl Recorder {
     /// Begins the record of an order.
     #[must_use]
     pub fn begin(&self, order: &Order) -> OrderRecorder {
+        self.begin_under(order.base(), order)
+    }
+
+    pub(crate) fn begin_under(&self, strategy: StrategyKey, order: &Order) -> OrderRecorder {
         let products = order.items.iter().map(|item| &item.product);
-        let mut recorder = self.join(&order.id, order.run_id.clone(), order.strategy, products);
+        let mut recorder = self.join_under(strategy, &order.id, order.run_id.clone(), products);
         (recorder.store, recorder.releases_on_drop) = (order.store(), true);
         for (index, item) in order.items.iter().enumerate() {
             recorder.note(index, EventKind::Invoke { quantity: item.quantity });
@@ -134,6 +139,16 @@ impl Recorder {
         strategy: StrategyId,
         products: impl IntoIterator<Item = &'a Product>,
     ) -> OrderRecorder {
+        self.join_under(strategy.into(), order_id, run_id, products)
+    }
+
+    pub(crate) fn join_under<'a>(
+        &self,
+        strategy: StrategyKey,
+        order_id: &OwnerToken,
+        run_id: Option<RunId>,
+        products: impl IntoIterator<Item = &'a Product>,
+    ) -> OrderRecorder {
         let item_log = |product: &Product| ItemLog {
             product: product.clone(),
             generation: None,
@@ -148,7 +163,7 @@ impl Recorder {
         OrderRecorder {
             recorder: self.clone(),
             order_id: order_id.clone(),
-            lock: strategy.row().name,
+            strategy,
             run_id,
             store: strategy.row().store,
             item_logs,
@@ -221,7 +236,7 @@ impl Recorder {
 pub struct OrderRecorder {
     recorder: Recorder,
     order_id: OwnerToken,
-    lock: &'static str,
+    pub(crate) strategy: StrategyKey,
     run_id: Option<RunId>,
     store: Store,
     /// One for each item; none if nothing is recorded.
@@ -319,7 +334,7 @@ impl OrderRecorder {
                 clock: clock.into(),
                 // The task that sends it knows.
                 store_clock: None,
-                lock: self.lock.into(),
+                lock: self.strategy.row().name.into(),
                 run_id: self.run_id.clone(),
                 events: std::mem::take(&mut item_log.events),
             };

@@ -3,7 +3,6 @@
 //! A lost update puts units back into the stock that are already sold. A later purchase under any
 //! strategy sells them again, through no fault of its own.
 
-use enum_map::EnumMap;
 use metrics::Counter;
 
 use crate::{
@@ -11,16 +10,16 @@ use crate::{
     metrics::definitions as def,
     product::Item,
     stock::{Stock, ledger::Sold},
-    strategy::StrategyId,
+    strategy_key::{StrategyKey, StrategyMap},
 };
 use locklab_locks::metrics::Registry;
 
 /// The counter of oversold units for each strategy that is configured.
-pub struct Oversells(EnumMap<StrategyId, Option<Counter>>);
+pub struct Oversells(StrategyMap<Option<Counter>>);
 
 impl Oversells {
     pub fn new(backends: &Backends, registry: &Registry) -> Self {
-        Self(EnumMap::from_fn(|id: StrategyId| {
+        Self(StrategyMap::from_fn(|id: StrategyKey| {
             let counter = || def::UNITS_OVERSOLD.counter(registry, &[("lock", id.row().name)]);
             backends.has(id.row()).then(counter)
         }))
@@ -33,7 +32,7 @@ impl Oversells {
     pub async fn count(
         &self,
         stock: &dyn Stock,
-        seller: StrategyId,
+        seller: StrategyKey,
         items: &[Item],
         sales: &[Sold],
     ) {
@@ -43,7 +42,7 @@ impl Oversells {
             if sale.oversold() == 0 {
                 continue;
             }
-            let shares = stock.attribute_oversell(seller, product, sale).await;
+            let shares = stock.attribute_oversell_under(seller, product, sale).await;
             let shares = shares.inspect_err(|error| {
                 tracing::debug!(%product, %error, "could not attribute an oversell");
             });

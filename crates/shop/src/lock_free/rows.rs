@@ -25,6 +25,7 @@ use crate::{
         ledger::{ItemResult, Sold, StockSnapshot},
         sql::{Change, ProductRow, ReadMode, Selling, Transaction, look},
     },
+    strategy_key::StrategyKey,
 };
 use locklab_locks::{
     clients::sql::SqlClient,
@@ -213,7 +214,8 @@ impl Rows {
                     Transaction::deferred(self.client.session(until).await?, timeout)
                 }
             };
-            match self.write(&mut transaction, order, &rows).await.transpose() {
+            let strategy = attempts.lock().recorder.strategy;
+            match self.write(&mut transaction, strategy, order, &rows).await.transpose() {
                 Some(written) => transaction.end(written).await.map(Some),
                 None => {
                     transaction.give_up().await;
@@ -231,6 +233,7 @@ impl Rows {
     async fn write(
         &self,
         transaction: &mut Transaction,
+        strategy: StrategyKey,
         order: &Order,
         rows: &[ProductRow],
     ) -> Result<Option<WriteOutcome>, BackendError> {
@@ -264,7 +267,7 @@ impl Rows {
                 fencing_token: None,
             };
             let Some(sale) = transaction.sell(&update).await? else { return Ok(None) };
-            transaction.record_lost_update(order.strategy, &ordered.product, &sale).await?;
+            transaction.record_lost_update(strategy, &ordered.product, &sale).await?;
             sold[item] = Some(sale);
         }
         if let Some(key) = key

@@ -8,7 +8,7 @@ use std::{
 use parking_lot::Mutex;
 use tokio::time::Instant;
 
-use crate::{product::Product, strategy::StrategyId};
+use crate::{product::Product, strategy::StrategyId, strategy_key::StrategyKey};
 use locklab_locks::token::OwnerToken;
 
 /// How many leases that were left behind are remembered.
@@ -16,6 +16,7 @@ const ABANDONED_MAX: usize = 64;
 
 /// A lease that an order of this server has, or has left behind.
 #[derive(Debug, Clone)]
+#[allow(clippy::disallowed_fields, reason = "the derives read every field")]
 pub struct LeaseOwner {
     /// The token by which the lock service knows the lease.
     pub token: OwnerToken,
@@ -43,8 +44,8 @@ pub struct LeaseOwners(Arc<Mutex<Table>>);
 struct Table {
     next_id: u64,
     /// The leases of in-flight orders. There are no more than purchases in flight.
-    held: BTreeMap<u64, LeaseOwner>,
-    abandoned: VecDeque<LeaseOwner>,
+    held: BTreeMap<u64, (StrategyKey, LeaseOwner)>,
+    abandoned: VecDeque<(StrategyKey, LeaseOwner)>,
 }
 
 impl LeaseOwners {
@@ -57,10 +58,20 @@ impl LeaseOwners {
         token: &OwnerToken,
         order_id: Option<&OwnerToken>,
     ) -> LeaseOwnerGuard {
+        self.enter_under(strategy.into(), product, token, order_id)
+    }
+
+    pub(crate) fn enter_under(
+        &self,
+        strategy: StrategyKey,
+        product: &Product,
+        token: &OwnerToken,
+        order_id: Option<&OwnerToken>,
+    ) -> LeaseOwnerGuard {
         let since = Instant::now();
         let owner = LeaseOwner {
             token: token.clone(),
-            strategy,
+            strategy: strategy.base(),
             product: product.clone(),
             order_id: order_id.cloned(),
             since,
@@ -70,14 +81,14 @@ impl LeaseOwners {
         let mut table = self.0.lock();
         let id = table.next_id;
         table.next_id += 1;
-        table.held.insert(id, owner);
+        table.held.insert(id, (strategy, owner));
         drop(table);
         LeaseOwnerGuard { owners: self.clone(), id, since, has_ended: false }
     }
 
     /// Marks a lease as revoked. Its holder is not notified.
     pub fn force(&self, token: &OwnerToken) {
-        for owner in self.0.lock().held.values_mut().filter(|it| it.token == *token) {
+        for (_, owner) in self.0.lock().held.values_mut().filter(|(_, it)| it.token == *token) {
             owner.is_forced = true;
         }
     }
@@ -85,6 +96,10 @@ impl LeaseOwners {
     /// The leases of in-flight orders, and then recently abandoned ones, newest first.
     #[must_use]
     pub fn all(&self) -> Vec<LeaseOwner> {
+        self.with_strategies().into_iter().map(|(_, owner)| owner).collect()
+    }
+
+    pub(crate) fn with_strategies(&self) -> Vec<(StrategyKey, LeaseOwner)> {
         let table = self.0.lock();
         table.held.values().rev().chain(table.abandoned.iter().rev()).cloned().collect()
     }
@@ -105,7 +120,7 @@ impl LeaseOwnerGuard {
     /// Whether the lease was revoked. If so, no other order may use it.
     #[must_use]
     pub fn was_forced(&self) -> bool {
-        self.owners.0.lock().held.get(&self.id).is_some_and(|owner| owner.is_forced)
+        self.owners.0.lock().held.get(&self.id).is_some_and(|(_, owner)| owner.is_forced)
     }
 
     /// Unregisters a lease that is not on the product's lock, so that it cannot be revoked as one.
@@ -123,13 +138,13 @@ impl LeaseOwnerGuard {
 impl Drop for LeaseOwnerGuard {
     fn drop(&mut self) {
         let mut table = self.owners.0.lock();
-        if let Some(owner) = table.held.remove(&self.id)
+        if let Some((strategy, owner)) = table.held.remove(&self.id)
             && !self.has_ended
         {
             if table.abandoned.len() >= ABANDONED_MAX {
                 table.abandoned.pop_front();
             }
-            table.abandoned.push_back(LeaseOwner { is_left: true, ..owner });
+            table.abandoned.push_back((strategy, LeaseOwner { is_left: true, ..owner }));
         }
     }
 }

@@ -13,6 +13,7 @@ use crate::{
         span,
     },
     run_id::RunId,
+    strategy_key::StrategyKey,
 };
 use locklab_locks::mistake::Mistake;
 
@@ -50,6 +51,12 @@ impl PurchaseLog {
 
     /// Logs a purchase that has ended, if it failed or was slow.
     pub fn note(&self, order: &Order, receipt: &Receipt) {
+        self.note_under(order.base(), order, receipt);
+    }
+
+    /// Like [`Self::note`], for any strategy. Internal to Locklab.
+    #[doc(hidden)]
+    pub fn note_under(&self, strategy: StrategyKey, order: &Order, receipt: &Receipt) {
         // These are backend faults, not caused by the request or by contention. A row lock timeout
         // only means a lost race.
         let is_server_error = |it: &&Failure| {
@@ -67,7 +74,7 @@ impl PurchaseLog {
         macro_rules! line {
             ($level:ident, $message:literal) => {
                 tracing::$level!(
-                    lock = order.strategy.row().name,
+                    lock = strategy.row().name,
                     mistake = order.faults.mistake().map(Mistake::name),
                     %product,
                     outcome = <&str>::from(receipt.outcome),

@@ -16,6 +16,7 @@ use crate::{
     order::{Order, receipt::Receipt},
     product::Product,
     run_id::RunId,
+    strategy_key::StrategyKey,
 };
 
 /// The target of all spans, by which collectors select them.
@@ -34,6 +35,18 @@ pub fn parent(headers: &dyn Extractor) -> Option<Context> {
 /// span.
 #[must_use]
 pub fn purchase(order: &Order, method: &str, parent: Option<Context>) -> Span {
+    purchase_under(order.base(), order, method, parent)
+}
+
+/// Like [`purchase`], for any strategy. Internal to Locklab.
+#[doc(hidden)]
+#[must_use]
+pub fn purchase_under(
+    strategy: StrategyKey,
+    order: &Order,
+    method: &str,
+    parent: Option<Context>,
+) -> Span {
     let span = trace_span!(
         target: TARGET,
         "purchase",
@@ -45,7 +58,7 @@ pub fn purchase(order: &Order, method: &str, parent: Option<Context>) -> Span {
         url.scheme = "http",
         url.path = ROUTE,
         "error.type" = Empty,
-        lock = order.strategy.row().name,
+        lock = strategy.row().name,
         product = %order.items[0].product,
         order_id = order.id.as_str(),
         run_id = order.run_id.as_ref().map(RunId::as_str),

@@ -25,6 +25,7 @@ use crate::{
     product::{Item, Product},
     shop::{locked_purchase::ItemLock, metrics::Attempted},
     stock::ledger::Generation,
+    strategy_key::StrategyKey,
 };
 use locklab_locks::{
     error::BackendError,
@@ -163,7 +164,7 @@ impl LockedPurchase<'_> {
         let Self { order, shop, .. } = *self;
         let product = &order.items[item].product;
         let started = Instant::now();
-        let waiter_guard = shop.metrics.presence.wait(order.strategy, product);
+        let waiter_guard = shop.metrics.presence.wait_under(self.strategy, product);
         let FifoWait { turn, acquisition } = match self.uses_fifo(group) {
             true => self.wait_in_fifo(item, until).await,
             false => FifoWait::default(),
@@ -181,7 +182,7 @@ impl LockedPurchase<'_> {
         // A cart that has a session must not wait behind a request that still needs one.
         let has_session = group.is_some_and(|group| group.held.is_some());
         self.order.patience.policy == RetryPolicy::Fifo
-            && self.order.strategy.row().has_lock()
+            && self.strategy.row().has_lock()
             && !has_session
     }
 
@@ -215,7 +216,7 @@ impl LockedPurchase<'_> {
 
     /// Waits in the FIFO queue until this request may compete for the lock. `None`: timed out.
     async fn turn(&self, item: usize, until: Instant) -> Option<LockTurn> {
-        let Order { strategy, items, ttl, delay, patience: retry_options, .. } = self.order;
+        let Order { items, ttl, delay, patience: retry_options, .. } = self.order;
         let needs_own = self.order.needs_own_leases();
         // The TTL that the lock would grant, which may be less than the order asks for.
         let requirements = LeaseRequirements {
@@ -223,7 +224,7 @@ impl LockedPurchase<'_> {
             delay: *delay,
             needs_own,
         };
-        let key = (*strategy, items[item].product.clone());
+        let key = (self.strategy, items[item].product.clone());
         self.shop.lines.turn(key, requirements, until, &retry_options.gone).await
     }
 
@@ -235,7 +236,7 @@ impl LockedPurchase<'_> {
         until: Instant,
         group: Option<&Group>,
     ) -> Acquisition {
-        let Self { order, manager, shop, stock, metrics, .. } = *self;
+        let Self { strategy, order, manager, shop, stock, metrics, .. } = *self;
         let product = &order.items[item].product;
         let wait = until.saturating_duration_since(Instant::now());
         let retry_options = RetryOptions { wait, ..order.patience.clone() };
@@ -244,27 +245,30 @@ impl LockedPurchase<'_> {
         let attempt = |limit: Option<_>| async move {
             let mut permit = None;
             // An attempt that waits in the backend's queue would keep its permit from the others.
-            if limit.is_none() && attempt_limit::applies_to(order) {
+            if limit.is_none() && attempt_limit::applies_to(strategy, order) {
                 // Both are boxed, so that other purchases need no room for them.
-                match Box::pin(shop.attempt_limits[order.strategy].admit(order, until)).await {
+                match Box::pin(shop.attempt_limits[strategy].admit(strategy, order, until)).await {
                     Ok(granted) => permit = Some(Box::new(granted)),
                     Err(error) => {
                         metrics.attempts[Attempted::of_error(&error)].increment(1);
-                        return last_attempt.lock().update(order, Err(error)).map(|_| None);
+                        return last_attempt
+                            .lock()
+                            .update(strategy, order, Err(error))
+                            .map(|_| None);
                     }
                 }
             }
             // Read before the lease is requested, at each attempt: see `Generation`.
             let generation = open_generation(product, stock.generation(product).await)?;
             let requested_at = Instant::now();
-            let scoped = lock_scope::scoped(manager, order.strategy, generation.lineage());
+            let scoped = lock_scope::scoped(manager, strategy, generation.lineage());
             let manager = scoped.as_deref().unwrap_or(manager);
             let acquired = manager.attempt_in(name, options, group, limit).await;
             if let (Some(permit), Ok(_)) = (permit, &acquired) {
                 permit.replied();
             }
             metrics.attempts[attempt_outcome(&acquired)].increment(1);
-            let lease = last_attempt.lock().update(order, acquired)?;
+            let lease = last_attempt.lock().update(strategy, order, acquired)?;
             Ok(lease.map(|lease| NewLease::new(lease, generation, requested_at)))
         };
         let mut acquisition = manager.retry_until_acquired(name, &retry_options, attempt).await;
@@ -298,7 +302,7 @@ impl LockedPurchase<'_> {
         let policy = self.order.patience.policy;
         self.metrics.acquisitions[result].increment(1);
         self.metrics.wait[result].record(waited);
-        if self.order.strategy.row().has_lock() {
+        if self.strategy.row().has_lock() {
             self.shop.metrics.record_wait(policy, result, waited);
         }
         self.metrics.retries[policy].record(f64::from(acquisition.retries));
@@ -307,14 +311,14 @@ impl LockedPurchase<'_> {
 
     /// Records the order as the owner of a lease, for the history and for `/locks`.
     pub fn register(&mut self, item: usize, lease: NewLease, turn: Option<LockTurn>) -> ItemLock {
-        let Order { id, items, strategy, .. } = self.order;
+        let Order { id, items, .. } = self.order;
         let NewLease { leased, requested_at } = lease;
         self.recorder.learn(item, &leased.generation);
         let requested_ns = self.recorder.ns(requested_at);
         note_grant(self.recorder, item, &leased.lease, requested_ns);
         let owners = self.shop.recorder.lease_owners();
         let token = leased.lease.token();
-        let owner_guard = owners.enter(*strategy, &items[item].product, token, Some(id));
+        let owner_guard = owners.enter_under(self.strategy, &items[item].product, token, Some(id));
         ItemLock { leased, turn, owner_guard }
     }
 }
@@ -334,6 +338,7 @@ impl LastAttempt {
     /// Takes the reply to an attempt, and returns its lease. After `Ok(None)`, the order may retry.
     fn update(
         &mut self,
+        strategy: StrategyKey,
         order: &Order,
         acquired: Result<Acquired, BackendError>,
     ) -> Result<Option<Box<Lease>>, Failure> {
@@ -345,7 +350,7 @@ impl LastAttempt {
             Ok(Acquired::Outvoted { votes, .. }) => Self { votes: Some(votes), contention: None },
             // Not for a cart, where a failure would rule out the retry of all its locks.
             Ok(Acquired::Late) if order.items.len() == 1 => {
-                let backend = order.strategy.row().backend.into();
+                let backend = strategy.row().backend.into();
                 let cause = "the lease expired before it was granted. Send a longer ttl".into();
                 Self { votes: None, contention: Some(BackendError::Contended { backend, cause }) }
             }

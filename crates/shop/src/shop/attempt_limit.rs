@@ -14,6 +14,7 @@ use tokio::{
 use crate::{
     order::Order,
     strategy::server::{Backend, Store},
+    strategy_key::StrategyKey,
 };
 use locklab_locks::{error::BackendError, wait::pacing};
 
@@ -25,8 +26,8 @@ const LATENCY_TOLERANCE: u32 = 2;
 const WAIT_MIN: Duration = Duration::from_secs(1);
 
 /// Whether the next attempt of an order needs a permit.
-pub(super) fn applies_to(order: &Order) -> bool {
-    let row = order.strategy.row();
+pub(super) fn applies_to(strategy: StrategyKey, order: &Order) -> bool {
+    let row = strategy.row();
     // Redis is faster than Locklab, so a wait here would report Locklab's delay as the lock's.
     let uses_only_redis = row.backend == Backend::Redis && row.store == Store::Redis;
     // An attempt with an injected pause would keep its permit from the others.
@@ -68,13 +69,14 @@ impl AttemptLimit {
     /// Dropping the future leaves the queue.
     pub(super) async fn admit(
         &self,
+        strategy: StrategyKey,
         order: &Order,
         until: Instant,
     ) -> Result<AttemptPermit<'_>, BackendError> {
         let permit = time::timeout_at(until.max(Instant::now() + WAIT_MIN), self.acquire());
         let permit = order.patience.gone.run_until_cancelled(permit).await;
         permit.and_then(Result::ok).ok_or_else(|| BackendError::Contended {
-            backend: order.strategy.row().backend.into(),
+            backend: strategy.row().backend.into(),
             cause: "too many lock requests are queued. Use fewer clients, or send a longer `wait`"
                 .into(),
         })

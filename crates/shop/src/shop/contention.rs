@@ -1,7 +1,6 @@
 //! Contention tracking: counts this server's waiters and holders of each product's lock. Overlaps
 //! are counted when they begin, because a scrape would miss those that last a millisecond.
 
-use enum_map::EnumMap;
 use std::{
     collections::{BTreeSet, HashMap, hash_map::Entry},
     sync::atomic::{AtomicU32, Ordering},
@@ -15,18 +14,19 @@ use crate::{
     metrics::definitions as def,
     product::{Item, Product},
     strategy::{Family, StrategyId},
+    strategy_key::{StrategyKey, StrategyMap},
 };
 use locklab_locks::metrics::{NOWHERE, Registry};
 
 /// The registry for the lock metrics of a strategy. A strategy that grants no lease gets one that
 /// discards everything, so that it has no such series.
-pub(super) fn lock_metrics_registry(registry: &Registry, id: StrategyId) -> &Registry {
+pub(super) fn lock_metrics_registry(registry: &Registry, id: StrategyKey) -> &Registry {
     if id.row().family == Family::Lock { registry } else { &**NOWHERE }
 }
 
 /// The metrics, and the counts that they are computed from.
 pub struct ContentionTracker {
-    strategies: EnumMap<StrategyId, StrategyContention>,
+    strategies: StrategyMap<StrategyContention>,
 }
 
 /// The locks of one strategy.
@@ -56,7 +56,11 @@ impl ContentionTracker {
     /// Starts every series at 0. `of` names the registry for the series of each strategy.
     #[must_use]
     pub fn new<'a>(of: impl Fn(StrategyId) -> &'a Registry) -> Self {
-        let contention = |id: StrategyId| {
+        Self::with_registries(|strategy| of(strategy.base()))
+    }
+
+    pub(super) fn with_registries<'a>(of: impl Fn(StrategyKey) -> &'a Registry) -> Self {
+        let contention = |id: StrategyKey| {
             let registry = lock_metrics_registry(of(id), id);
             let lock = [("lock", id.row().name)];
             StrategyContention {
@@ -69,11 +73,19 @@ impl ContentionTracker {
                 peak_since_scrape: AtomicU32::default(),
             }
         };
-        Self { strategies: EnumMap::from_fn(contention) }
+        Self { strategies: StrategyMap::from_fn(contention) }
     }
 
     /// Counts a request as waiting for a lock, until the guard is dropped.
     pub fn wait<'a>(&'a self, strategy: StrategyId, product: &'a Product) -> Waiting<'a> {
+        self.wait_under(strategy.into(), product)
+    }
+
+    pub(super) fn wait_under<'a>(
+        &'a self,
+        strategy: StrategyKey,
+        product: &'a Product,
+    ) -> Waiting<'a> {
         let contention = &self.strategies[strategy];
         contention.by_product.lock().entry(product.clone()).or_default().waiting += 1;
         contention.waiters.increment(1);
@@ -82,6 +94,10 @@ impl ContentionTracker {
 
     /// Records that a holder starts to release or hand over a lock.
     pub fn free(&self, strategy: StrategyId, product: &Product) {
+        self.free_under(strategy.into(), product);
+    }
+
+    pub(super) fn free_under(&self, strategy: StrategyKey, product: &Product) {
         if let Some(counts) = self.strategies[strategy].by_product.lock().get_mut(product)
             && counts.waiting > 0
         {
@@ -91,6 +107,14 @@ impl ContentionTracker {
 
     /// Counts a request as inside the critical section of each item, until the guard is dropped.
     pub fn enter<'a>(&'a self, strategy: StrategyId, items: &'a [Item]) -> Inside<'a> {
+        self.enter_under(strategy.into(), items)
+    }
+
+    pub(super) fn enter_under<'a>(
+        &'a self,
+        strategy: StrategyKey,
+        items: &'a [Item],
+    ) -> Inside<'a> {
         let contention = &self.strategies[strategy];
         let mut by_product = contention.by_product.lock();
         for Item { product, .. } in items {
@@ -109,6 +133,18 @@ impl ContentionTracker {
     /// critical section.
     #[must_use]
     pub fn at(&self, strategy: StrategyId, product: &Product) -> (u32, u32) {
+        self.at_under(strategy.into(), product)
+    }
+
+    /// The sum of [`Self::at`] over all strategies. Internal to Locklab.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn total(&self, product: &Product) -> (u32, u32) {
+        let counts = StrategyKey::all().map(|strategy| self.at_under(strategy, product));
+        counts.fold((0, 0), |sum, (waiting, inside)| (sum.0 + waiting, sum.1 + inside))
+    }
+
+    pub(super) fn at_under(&self, strategy: StrategyKey, product: &Product) -> (u32, u32) {
         let by_product = self.strategies[strategy].by_product.lock();
         by_product
             .get(product)

@@ -156,8 +156,8 @@ impl<'a> LockedPurchase<'a> {
     /// Enters the critical section: counts the purchase as inside it until the guard is dropped,
     /// and gives the store the fencing tokens of `held`.
     pub async fn enter(&mut self, held: &[ItemLock]) -> Result<Inside<'a>, Failure> {
-        let Order { strategy, items, faults, .. } = self.order;
-        let inside = self.shop.metrics.presence.enter(*strategy, items);
+        let Order { items, faults, .. } = self.order;
+        let inside = self.shop.metrics.presence.enter_under(self.strategy, items);
         faults.inject(Step::AfterAcquire).await.map_err(failed_at(Step::AfterAcquire))?;
         self.register_fencing_tokens(held).await?;
         Ok(inside)
@@ -165,8 +165,8 @@ impl<'a> LockedPurchase<'a> {
 
     /// Chooses how the order reads and writes: with plain commands, or with locked rows.
     async fn stock_access(&self) -> Result<StockAccess<'a>, Failure> {
-        let Order { strategy, faults, .. } = self.order;
-        let Some(rows) = self.rows.filter(|_| strategy.row().locks_rows()) else {
+        let Order { faults, .. } = self.order;
+        let Some(rows) = self.rows.filter(|_| self.strategy.row().locks_rows()) else {
             return Ok(StockAccess::Plain(self.stock));
         };
         faults.inject(Step::LockRow).await.map_err(failed_at(Step::LockRow))?;
@@ -211,7 +211,7 @@ impl<'a> LockedPurchase<'a> {
             let product = &items[item].product;
             let generation = &held.leased.generation;
             let is_accepted =
-                self.stock.raise_bar_as(self.order.strategy, product, generation, token).await;
+                self.stock.register_token_under(self.strategy, product, generation, token).await;
             if !faults.reply(Step::RaiseBar, is_accepted).map_err(failed_at(Step::RaiseBar))? {
                 return Err(Failure::Barred);
             }
@@ -279,7 +279,7 @@ impl<'a> LockedPurchase<'a> {
             let fencing_token = line.fencing_token;
             sales.push(Sale { product, generation, read, quantity, fencing_token });
         }
-        let written = access.write(self.order.strategy, id, &sales, key.as_ref()).await;
+        let written = access.write(self.strategy, id, &sales, key.as_ref()).await;
         let written = faults.reply(Step::Write, written);
         if !written.as_ref().is_err_and(BackendError::is_unknown) {
             for held in held {

@@ -11,6 +11,7 @@ use crate::{
     },
     stock::sql::ReadMode,
     strategy::{Family, StrategyId, server::Backend},
+    strategy_key::StrategyKey,
 };
 use locklab_locks::{
     lease::{manager::LockManager, metrics::LeaseMetrics},
@@ -42,6 +43,13 @@ impl Shop {
 }
 
 impl Dependencies<'_> {
+    /// Like [`Self::connect`], for any strategy. Internal to Locklab.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn build(&self, strategy: StrategyKey) -> StrategyImpl {
+        self.connect(strategy.base())
+    }
+
     /// Builds a strategy. If its server is not configured, the result says so.
     #[must_use]
     pub fn connect(&self, id: StrategyId) -> StrategyImpl {
@@ -107,7 +115,11 @@ impl Dependencies<'_> {
     /// discards everything.
     #[must_use]
     pub fn registry_of(&self, id: StrategyId) -> &Registry {
-        if self.backends.has(id.row()) { self.registry } else { &**NOWHERE }
+        self.registry_for(id.into())
+    }
+
+    pub(super) fn registry_for(&self, strategy: StrategyKey) -> &Registry {
+        if self.backends.has(strategy.row()) { self.registry } else { &**NOWHERE }
     }
 
     fn lease_metrics(&self, id: StrategyId) -> Arc<LeaseMetrics> {

@@ -19,6 +19,7 @@ use crate::{
         },
     },
     strategy::Family,
+    strategy_key::StrategyKey,
 };
 use locklab_locks::{
     error::BackendError,
@@ -49,16 +50,28 @@ impl Shop {
         order: &'a mut Order,
         name: IdempotencyKey,
     ) -> BoxFuture<'a, Receipt> {
+        self.purchase_idempotent_under(order.base(), order, name)
+    }
+
+    /// Like [`Self::purchase_idempotent`], for any strategy. Internal to Locklab.
+    #[doc(hidden)]
+    pub fn purchase_idempotent_under<'a>(
+        &'a self,
+        strategy: StrategyKey,
+        order: &'a mut Order,
+        name: IdempotencyKey,
+    ) -> BoxFuture<'a, Receipt> {
         Box::pin(async move {
             let started = Instant::now();
             let stock = match self.stock(order.store()) {
                 Ok(stock) => stock,
-                Err(_) => return self.purchase(order).await,
+                Err(_) => return self.purchase_under(strategy, order).await,
             };
-            let mut receipt = match begin(stock, order, name, ANSWER_TTL.min(self.keep)).await {
+            let ttl = ANSWER_TTL.min(self.keep);
+            let mut receipt = match begin(stock, strategy, order, name, ttl).await {
                 Ok((key, None)) => {
                     order.key = Some(key);
-                    self.execute(order).await
+                    self.execute(strategy, order).await
                 }
                 Ok((key, Some(answer))) => {
                     let mut receipt = Receipt::blank(order.items.len());
@@ -78,7 +91,7 @@ impl Shop {
                 receipt.fail(failed_at(Step::Write)(error));
             }
             receipt.duration = started.elapsed();
-            self.record_metrics(order, &receipt);
+            self.record_metrics(strategy, order, &receipt);
             receipt
         })
     }
@@ -88,6 +101,7 @@ impl Shop {
 /// if there is one.
 async fn begin(
     stock: &dyn Stock,
+    strategy: StrategyKey,
     order: &Order,
     name: IdempotencyKey,
     ttl: Duration,
@@ -120,7 +134,7 @@ async fn begin(
         product: product.clone(),
         generation,
         claim: OwnerToken::random(),
-        order: order.describe(),
+        order: order.describe_under(strategy),
         order_id: order.id.clone(),
         ttl,
     };
@@ -167,8 +181,8 @@ async fn back_off(order: &Order, deadline: Instant, backoff: &mut Duration) -> R
 fn duration_max(order: &Order) -> Duration {
     let retry_options = &order.patience;
     // Strategies without a lock may wait too: for a row, or in the queue.
-    let waits = retry_options.policy != RetryPolicy::None
-        || order.strategy.row().family == Family::LockFree;
+    let waits =
+        retry_options.policy != RetryPolicy::None || order.base().row().family == Family::LockFree;
     let wait = if waits { retry_options.wait } else { Duration::ZERO };
     wait + order.delay + order.ttl
 }

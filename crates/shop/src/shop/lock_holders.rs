@@ -13,7 +13,10 @@ use tokio::{
 use utoipa::ToSchema;
 
 use super::{Shop, factory::StrategyImpl};
-use crate::{order::lease_owners::LeaseOwner, product::Product, strategy::StrategyId};
+use crate::{
+    order::lease_owners::LeaseOwner, product::Product, strategy::StrategyId,
+    strategy_key::StrategyKey,
+};
 use locklab_locks::{
     lease::manager::LockManager,
     lock::holders::{Holder, NAMES_MAX},
@@ -25,6 +28,7 @@ const QUERY_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// A lock that is currently held.
 #[derive(Debug, Clone)]
+#[allow(clippy::disallowed_fields, reason = "the derives read every field")]
 pub struct HeldLock {
     /// The product that is locked. For a buyer's lock, the product that is being bought.
     pub product: Product,
@@ -84,9 +88,55 @@ pub struct LockSnapshot {
     pub unseen: Vec<Unseen>,
 }
 
+/// Like [`LockSnapshot`], for any strategy. Internal to Locklab.
+#[doc(hidden)]
+pub struct LockListing {
+    pub asked: Instant,
+    pub products: usize,
+    pub held: Vec<ListedLock>,
+    pub unseen: Vec<LookupFailure>,
+}
+
+/// A [`HeldLock`] with the keys of its strategies. Internal to Locklab.
+#[doc(hidden)]
+pub struct ListedLock {
+    pub lock: HeldLock,
+    /// The strategy of the holder, if this instance knows it.
+    pub strategy: Option<StrategyKey>,
+    /// The strategies that use this lock.
+    pub strategies: Vec<StrategyKey>,
+}
+
+/// Like [`Unseen`], for any strategy. Internal to Locklab.
+#[doc(hidden)]
+#[derive(Debug, Clone, Serialize)]
+pub struct LookupFailure {
+    pub strategies: Vec<StrategyKey>,
+    pub reason: String,
+}
+
+impl LockListing {
+    fn with_bases(&self) -> LockSnapshot {
+        let unseen = |it: &LookupFailure| Unseen {
+            strategies: bases(&it.strategies),
+            reason: it.reason.clone(),
+        };
+        LockSnapshot {
+            asked: self.asked,
+            products: self.products,
+            held: self.held.iter().map(|it| it.lock.clone()).collect(),
+            unseen: self.unseen.iter().map(unseen).collect(),
+        }
+    }
+}
+
+fn bases(strategies: &[StrategyKey]) -> Vec<StrategyId> {
+    StrategyId::all().filter(|id| strategies.iter().any(|it| it.base() == *id)).collect()
+}
+
 /// Strategies that share their locks, and so exclude each other.
 struct LockGroup<'a> {
-    strategies: Vec<StrategyId>,
+    strategies: Vec<StrategyKey>,
     manager: &'a Arc<LockManager>,
     /// The lock service, and its name for the lock of the default product. Strategies share their
     /// locks if both are equal.
@@ -97,7 +147,7 @@ struct LockGroup<'a> {
 type QueryErrors = BTreeMap<String, Vec<Product>>;
 
 /// The latest snapshot of all lock services. Concurrent callers share one query.
-pub(super) type SnapshotCache = Mutex<Option<Arc<LockSnapshot>>>;
+pub(super) type SnapshotCache = Mutex<Option<Arc<LockListing>>>;
 
 impl Shop {
     /// The lock holders of the products recently requested at this server. The snapshot is never
@@ -106,6 +156,12 @@ impl Shop {
     /// # Cancellation
     /// Safe: the next waiting caller repeats the query.
     pub fn latest_locks<'a>(&'a self) -> BoxFuture<'a, Arc<LockSnapshot>> {
+        Box::pin(async { Arc::new(self.list_locks().await.with_bases()) })
+    }
+
+    /// Like [`Self::latest_locks`], for any strategy. Internal to Locklab.
+    #[doc(hidden)]
+    pub fn list_locks(&self) -> BoxFuture<'_, Arc<LockListing>> {
         Box::pin(async move {
             let asked = Instant::now();
             let mut last = self.last_snapshot.lock().await;
@@ -130,6 +186,12 @@ impl Shop {
     /// # Cancellation
     /// Safe: nothing is changed.
     pub fn locks_of<'a>(&'a self, product: &'a Product) -> BoxFuture<'a, LockSnapshot> {
+        Box::pin(async { self.list_locks_of(product).await.with_bases() })
+    }
+
+    /// Like [`Self::locks_of`], for any strategy. Internal to Locklab.
+    #[doc(hidden)]
+    pub fn list_locks_of<'a>(&'a self, product: &'a Product) -> BoxFuture<'a, LockListing> {
         Box::pin(async move {
             let _guard = self.last_snapshot.lock().await;
             self.snapshot(vec![product.clone()]).await
@@ -140,9 +202,9 @@ impl Shop {
     /// service is asked.
     pub(super) async fn holders_for_strategy(
         &self,
-        strategy: StrategyId,
+        strategy: StrategyKey,
         products: &[Product],
-    ) -> (Vec<HeldLock>, Vec<Unseen>) {
+    ) -> (Vec<ListedLock>, Vec<LookupFailure>) {
         let _guard = self.last_snapshot.lock().await;
         match self.groups().into_iter().find(|group| group.strategies.contains(&strategy)) {
             Some(group) => group.snapshot(self, products).await,
@@ -152,11 +214,11 @@ impl Shop {
 
     /// Asks every lock service who holds the locks of these products, at most [`NAMES_MAX`] of
     /// them.
-    async fn snapshot(&self, mut products: Vec<Product>) -> LockSnapshot {
+    async fn snapshot(&self, mut products: Vec<Product>) -> LockListing {
         let asked = Instant::now();
         products.truncate(NAMES_MAX);
         let mut locks =
-            LockSnapshot { asked, products: products.len(), held: Vec::new(), unseen: Vec::new() };
+            LockListing { asked, products: products.len(), held: Vec::new(), unseen: Vec::new() };
         if products.is_empty() {
             return locks;
         }
@@ -174,14 +236,14 @@ impl Shop {
             locks.held.extend(held);
             locks.unseen.extend(unseen);
         }
-        locks.held.sort_by(|one, other| one.product.cmp(&other.product));
+        locks.held.sort_by(|one, other| one.lock.product.cmp(&other.lock.product));
         locks
     }
 
     /// Groups the strategies by their locks. Leaves out locks whose holders cannot be queried.
     fn groups(&self) -> Vec<LockGroup<'_>> {
         let mut groups: Vec<LockGroup<'_>> = Vec::new();
-        for (id, strategy_impl) in &self.strategies {
+        for (id, strategy_impl) in self.strategies.entries() {
             let StrategyImpl::Lock(manager) = strategy_impl else { continue };
             let Some(holders) = manager.lock().holders() else { continue };
             let place = (id.row().backend.into(), holders.called(&Product::default()));
@@ -196,17 +258,25 @@ impl Shop {
 
 impl LockGroup<'_> {
     /// Returns who holds the locks of these products, and of which of them that is not known.
-    async fn snapshot(&self, shop: &Shop, products: &[Product]) -> (Vec<HeldLock>, Vec<Unseen>) {
+    async fn snapshot(
+        &self,
+        shop: &Shop,
+        products: &[Product],
+    ) -> (Vec<ListedLock>, Vec<LookupFailure>) {
         let mut errors = QueryErrors::new();
         let found = self.query_holders(products, &mut errors).await;
-        let owners = shop.recorder.lease_owners().all();
-        let mut held: Vec<HeldLock> = found
+        let owners = shop.recorder.lease_owners().with_strategies();
+        let mut held: Vec<ListedLock> = found
             .into_iter()
             .map(|(product, holder)| self.held(shop, product, holder, &owners))
             .collect();
         let is_foreign = |lock: &HeldLock| lock.kind == HolderKind::Foreign;
-        let foreign: Vec<Product> =
-            held.iter().filter(|lock| is_foreign(lock)).map(|lock| lock.product.clone()).collect();
+        let foreign: Vec<Product> = held
+            .iter()
+            .map(|it| &it.lock)
+            .filter(|lock| is_foreign(lock))
+            .map(|lock| lock.product.clone())
+            .collect();
         if !foreign.is_empty() {
             // Most leases last for a millisecond, so a lease of this server may have ended before
             // it was looked up. It then looks foreign. A holder that still has the lock when asked
@@ -216,20 +286,20 @@ impl LockGroup<'_> {
                 let now = found.iter().find(|(product, _)| **product == lock.product);
                 now.is_some_and(|(_, holder)| holder.owner == lock.holder.owner)
             };
-            held.retain(|lock| !is_foreign(lock) || is_unchanged(lock));
+            held.retain(|ListedLock { lock, .. }| !is_foreign(lock) || is_unchanged(lock));
         }
         let unseen = errors.into_iter().map(|(mut reason, of)| {
             if of.len() < products.len() {
                 let names: Vec<&str> = of.iter().map(Product::as_str).collect();
                 reason = format!("{reason} (only for {})", names.join(", "));
             }
-            Unseen { strategies: self.strategies.clone(), reason }
+            LookupFailure { strategies: self.strategies.clone(), reason }
         });
         (held, unseen.collect())
     }
 
     /// The buyers' locks that this server's purchases of these products took with `wrong-key`.
-    async fn buyer_locks(&self, shop: &Shop, products: &[Product]) -> Vec<HeldLock> {
+    async fn buyer_locks(&self, shop: &Shop, products: &[Product]) -> Vec<ListedLock> {
         let mut buyers = shop.buyer_locks.all();
         buyers.retain(|buyer| {
             self.strategies.contains(&buyer.strategy)
@@ -241,11 +311,12 @@ impl LockGroup<'_> {
             let found = self.query_holders(names, &mut QueryErrors::new()).await;
             held.extend(found.into_iter().filter_map(|(name, holder)| {
                 let buyer = buyers.iter().find(|buyer| buyer.name == *name)?;
-                Some(HeldLock {
-                    product: buyer.products.iter().find(|it| products.contains(it))?.clone(),
-                    kind: if buyer.is_left { HolderKind::LeftBehind } else { HolderKind::Order },
-                    ..self.held(shop, name, holder, &[])
-                })
+                let mut listed = self.held(shop, name, holder, &[]);
+                listed.lock.product =
+                    buyer.products.iter().find(|it| products.contains(it))?.clone();
+                listed.lock.kind =
+                    if buyer.is_left { HolderKind::LeftBehind } else { HolderKind::Order };
+                Some(listed)
             }));
         }
         held
@@ -285,14 +356,14 @@ impl LockGroup<'_> {
         shop: &Shop,
         product: &Product,
         holder: Holder,
-        owners: &[LeaseOwner],
-    ) -> HeldLock {
+        owners: &[(StrategyKey, LeaseOwner)],
+    ) -> ListedLock {
         let lock = self.manager.lock().holders();
         let owns = |token: &OwnerToken| {
             lock.and_then(|lock| lock.owner(token)).as_ref() == Some(&holder.owner)
         };
-        let is_owner = |holding: &&LeaseOwner| holding.product == *product && owns(&holding.token);
-        let holding = owners.iter().find(is_owner).cloned();
+        let owner = owners.iter().find(|(_, it)| it.product == *product && owns(&it.token));
+        let (strategy, holding) = owner.cloned().unzip();
         let kind = match &holding {
             Some(LeaseOwner { is_left: true, .. }) => HolderKind::LeftBehind,
             Some(LeaseOwner { order_id: None, .. }) => HolderKind::Consumer,
@@ -302,16 +373,18 @@ impl LockGroup<'_> {
             None => HolderKind::Foreign,
         };
         let waiting =
-            self.strategies.iter().map(|id| shop.metrics.presence.at(*id, product).0).sum();
-        HeldLock {
+            self.strategies.iter().map(|id| shop.metrics.presence.at_under(*id, product).0).sum();
+        let strategies = self.strategies.clone();
+        let lock = HeldLock {
             product: product.clone(),
-            strategies: self.strategies.clone(),
+            strategies: bases(&strategies),
             name: lock.map_or_else(String::new, |lock| lock.called(product)),
             kind,
             holding,
             holder,
             waiting,
-        }
+        };
+        ListedLock { lock, strategy, strategies }
     }
 }
 

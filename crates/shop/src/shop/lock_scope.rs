@@ -6,7 +6,8 @@
 use crate::{
     product::Product,
     stock::{ledger::Generation, redis::ledger_key},
-    strategy::{StrategyId, server::Backend},
+    strategy::server::Backend,
+    strategy_key::StrategyKey,
 };
 use locklab_locks::{
     clients::{metrics::Op, redis::RedisClient},
@@ -15,14 +16,14 @@ use locklab_locks::{
 };
 
 /// Whether the lock service of a strategy is separate from its store.
-pub(super) fn needs_lineage(strategy: StrategyId) -> bool {
+pub(super) fn needs_lineage(strategy: StrategyKey) -> bool {
     matches!(strategy.row().backend, Backend::Redlock | Backend::Etcd | Backend::ZooKeeper)
 }
 
 /// `manager` scoped to `lineage`, if the strategy needs that. Boxed to keep futures small.
 pub(super) fn scoped(
     manager: &LockManager,
-    strategy: StrategyId,
+    strategy: StrategyKey,
     lineage: &str,
 ) -> Option<Box<LockManager>> {
     needs_lineage(strategy).then(|| Box::new(manager.clone().scoped(lineage)))

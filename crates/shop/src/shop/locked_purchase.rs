@@ -10,11 +10,13 @@ use crate::{
         metrics::LockMetrics,
     },
     stock::{Stock, sql::SqlStock},
+    strategy_key::StrategyKey,
 };
 use locklab_locks::lease::manager::LockManager;
 
 /// An order in the critical section.
 pub struct LockedPurchase<'a> {
+    pub strategy: StrategyKey,
     pub order: &'a Order,
     pub manager: &'a LockManager,
     pub shop: &'a Shop,

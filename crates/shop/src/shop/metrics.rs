@@ -13,6 +13,7 @@ use crate::{
     metrics::definitions as def,
     outcome::{Outcome, Violation},
     strategy::{Strategy, StrategyId},
+    strategy_key::{StrategyKey, StrategyMap},
 };
 use locklab_locks::{
     error::BackendError, lock::ReleaseOutcome, metrics::Registry, mistake::Mistake,
@@ -67,7 +68,7 @@ pub struct StrategyMetrics {
 }
 
 impl StrategyMetrics {
-    fn new(registry: &Registry, id: StrategyId) -> Self {
+    fn new(registry: &Registry, id: StrategyKey) -> Self {
         let Strategy { name, family, store, expected, .. } = id.row();
         let lock = [("lock", *name)];
         let labels = [
@@ -139,7 +140,9 @@ pub struct ShopMetrics {
     /// Leases that were revoked.
     pub ended_by_force: Counter,
     policy_waits: EnumMap<RetryPolicy, EnumMap<WaitOutcome, Histogram>>,
-    mistakes: EnumMap<StrategyId, HashMap<Mistake, Counter>>,
+    /// Handles to the series of `strategies`, and to those of the strategies that have no id.
+    by_key: StrategyMap<StrategyMetrics>,
+    mistakes: StrategyMap<HashMap<Mistake, Counter>>,
     resets: Counter,
     last_reset: Gauge,
 }
@@ -148,15 +151,24 @@ impl ShopMetrics {
     /// Starts every series at 0. `of` names the registry for the series of each strategy.
     #[must_use]
     pub fn new<'a>(registry: &Registry, of: impl Fn(StrategyId) -> &'a Registry) -> Self {
+        Self::with_registries(registry, |strategy| of(strategy.base()))
+    }
+
+    pub(super) fn with_registries<'a>(
+        registry: &Registry,
+        of: impl Fn(StrategyKey) -> &'a Registry,
+    ) -> Self {
+        let metrics = |strategy| StrategyMetrics::new(of(strategy), strategy);
         Self {
-            strategies: EnumMap::from_fn(|id| StrategyMetrics::new(of(id), id)),
-            presence: ContentionTracker::new(&of),
+            strategies: EnumMap::from_fn(|id: StrategyId| metrics(id.into())),
+            presence: ContentionTracker::with_registries(&of),
             repeated: def::PURCHASES_REPEATED.counter(registry, &[]),
             ended_by_force: def::LEASES_ENDED_BY_FORCE.counter(registry, &[]),
             policy_waits: EnumMap::from_fn(|policy: RetryPolicy| {
                 def::RETRY_POLICY_WAIT.histograms(registry, &[("retry", policy.into())], "outcome")
             }),
-            mistakes: EnumMap::from_fn(|id: StrategyId| {
+            by_key: StrategyMap::from_fn(metrics),
+            mistakes: StrategyMap::from_fn(|id: StrategyKey| {
                 let counter = |mistake: Mistake| {
                     let labels = [("lock", id.row().name), ("mistake", mistake.name())];
                     (mistake, def::MISTAKES.counter(of(id), &labels))
@@ -168,6 +180,13 @@ impl ShopMetrics {
         }
     }
 
+    /// The metrics of any strategy. Internal to Locklab.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of(&self, strategy: StrategyKey) -> &StrategyMetrics {
+        &self.by_key[strategy]
+    }
+
     /// Records a lock wait under its retry policy.
     pub(super) fn record_wait(&self, policy: RetryPolicy, result: Attempted, wait: Duration) {
         let outcome =
@@ -175,7 +194,7 @@ impl ShopMetrics {
         self.policy_waits[policy][outcome].record(wait);
     }
 
-    pub(super) fn count_mistake(&self, strategy: StrategyId, mistake: Mistake) {
+    pub(super) fn count_mistake(&self, strategy: StrategyKey, mistake: Mistake) {
         if let Some(counter) = self.mistakes[strategy].get(&mistake) {
             counter.increment(1);
         }

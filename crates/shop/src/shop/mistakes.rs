@@ -44,7 +44,7 @@ impl LockedPurchase<'_> {
     /// # Cancellation
     /// As for [`Self::sell`].
     pub async fn sell_with(&mut self, mistake: Mistake) {
-        self.shop.metrics.count_mistake(self.order.strategy, mistake);
+        self.shop.metrics.count_mistake(self.strategy, mistake);
         let result = match mistake {
             Mistake::FailOpen => self.fail_open().await,
             Mistake::ReadBeforeLock => self.read_before_lock().await,
@@ -121,7 +121,7 @@ impl LockedPurchase<'_> {
     /// Locks the buyer, so two buyers of one product do not exclude each other.
     async fn wrong_key(&mut self) -> Result<(), Failure> {
         let generations = self.generations().await?;
-        let buyer = self.shop.buyer_locks.assign(self.order);
+        let buyer = self.shop.buyer_locks.assign(self.strategy, self.order);
         let Some(mut locks) = self.lock_buyer(&buyer.name, generations).await? else {
             return Ok(());
         };
@@ -143,12 +143,26 @@ impl LockedPurchase<'_> {
 
     /// The right steps, under a lock whose acquire is not atomic.
     async fn get_then_set(&mut self) {
-        let Self { order, manager, shop, stock, rows, metrics, .. } = *self;
-        let lock = GetThenSet::new(Arc::clone(manager.lock()), Arc::clone(&shop.redis), order);
+        let Self { strategy, order, manager, shop, stock, rows, metrics, .. } = *self;
+        let lock = GetThenSet::new(
+            Arc::clone(manager.lock()),
+            Arc::clone(&shop.redis),
+            strategy.row(),
+            order,
+        );
         let manager = &manager.with_lock(Arc::new(lock));
         let Self { receipt, recorder, .. } = self;
-        let mut purchase =
-            LockedPurchase { order, manager, shop, stock, rows, metrics, receipt, recorder };
+        let mut purchase = LockedPurchase {
+            strategy,
+            order,
+            manager,
+            shop,
+            stock,
+            rows,
+            metrics,
+            receipt,
+            recorder,
+        };
         let Some(mut locks) = purchase.lock().await else { return };
         purchase.recorder.note_mistake(Mistake::GetThenSet);
         let result = purchase.critical_section(&mut locks.held).await;
@@ -177,14 +191,23 @@ impl LockedPurchase<'_> {
         buyer: &Name,
         generations: Vec<Generation>,
     ) -> Result<Option<Locks>, Failure> {
-        let Self { manager, shop, stock, rows, metrics, .. } = *self;
+        let Self { strategy, manager, shop, stock, rows, metrics, .. } = *self;
         let (order, group) = self.buyer_request();
         let started = Instant::now();
         let acquire = async {
             let Self { receipt, recorder, .. } = self;
             let order = &order;
-            let mut purchase =
-                LockedPurchase { order, manager, shop, stock, rows, metrics, receipt, recorder };
+            let mut purchase = LockedPurchase {
+                strategy,
+                order,
+                manager,
+                shop,
+                stock,
+                rows,
+                metrics,
+                receipt,
+                recorder,
+            };
             let until = started + order.patience.wait;
             let acquisition = purchase.contend(0, buyer, until, group.as_ref()).await;
             let lease = self.conclude(acquisition, started)?;

@@ -11,7 +11,7 @@ use parking_lot::Mutex;
 use tokio::time::{self, Instant};
 
 use super::Shop;
-use crate::{product::Product, stock::KEEP_MIN, strategy::StrategyId};
+use crate::{product::Product, stock::KEEP_MIN, strategy::StrategyId, strategy_key::StrategyKey};
 use locklab_locks::lock::holders::NAMES_MAX;
 
 /// The number of expiry refreshes per expiry period.
@@ -19,6 +19,7 @@ const REFRESHES_PER_EXPIRY: u32 = 8;
 
 /// A product that was recently requested or put on sale.
 #[derive(Debug, Clone)]
+#[allow(clippy::disallowed_fields, reason = "the derives read every field")]
 pub struct RecentProduct {
     /// The name of the product.
     pub product: Product,
@@ -28,10 +29,18 @@ pub struct RecentProduct {
     pub strategy: Option<StrategyId>,
 }
 
+/// Like [`RecentProduct`], for any strategy. Internal to Locklab.
+#[doc(hidden)]
+pub struct ListedProduct {
+    pub product: Product,
+    pub at: Instant,
+    pub strategy: Option<StrategyKey>,
+}
+
 #[derive(Debug)]
 struct Entry {
     at: Instant,
-    strategy: Option<StrategyId>,
+    strategy: Option<StrategyKey>,
     /// Whether the product was requested since its expiry was last refreshed.
     needs_refresh: bool,
 }
@@ -43,6 +52,10 @@ pub struct RecentProducts(Mutex<HashMap<Product, Entry>>);
 impl RecentProducts {
     /// Records that a product was requested under this strategy or, with `None`, put on sale.
     pub fn note(&self, product: &Product, strategy: Option<StrategyId>) {
+        self.note_under(strategy.map(Into::into), product);
+    }
+
+    pub(super) fn note_under(&self, strategy: Option<StrategyKey>, product: &Product) {
         let at = Instant::now();
         let needs_refresh = strategy.is_some();
         let mut latest = self.0.lock();
@@ -59,10 +72,19 @@ impl RecentProducts {
     /// takes no more per query.
     #[must_use]
     pub fn all(&self) -> Vec<RecentProduct> {
-        let to_recent = |(product, &Entry { at, strategy, .. }): (&Product, &Entry)| {
-            RecentProduct { product: product.clone(), at, strategy }
+        let with_base = |ListedProduct { product, at, strategy }| RecentProduct {
+            product,
+            at,
+            strategy: strategy.map(StrategyKey::base),
         };
-        let mut all: Vec<RecentProduct> = self.0.lock().iter().map(to_recent).collect();
+        self.list().into_iter().map(with_base).collect()
+    }
+
+    fn list(&self) -> Vec<ListedProduct> {
+        let to_recent = |(product, &Entry { at, strategy, .. }): (&Product, &Entry)| {
+            ListedProduct { product: product.clone(), at, strategy }
+        };
+        let mut all: Vec<ListedProduct> = self.0.lock().iter().map(to_recent).collect();
         all.sort_by(|one, other| {
             other.at.cmp(&one.at).then_with(|| one.product.cmp(&other.product))
         });
@@ -90,6 +112,13 @@ impl Shop {
     #[must_use]
     pub fn latest(&self) -> Vec<RecentProduct> {
         self.latest.all()
+    }
+
+    /// Like [`Self::latest`], for any strategy. Internal to Locklab.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn list_products(&self) -> Vec<ListedProduct> {
+        self.latest.list()
     }
 
     /// Periodically refreshes the expiry of requested products: 8 times per expiry period, or per

@@ -33,7 +33,7 @@ impl LockedPurchase<'_> {
         for (item, ItemLock { leased, turn, owner_guard }) in held.into_iter().enumerate().rev() {
             let is_expired = leased.lease.is_past_deadline();
             self.receipt.renewals += leased.lease.renewals();
-            let strategy = self.order.strategy;
+            let strategy = self.strategy;
             let product = &self.order.items[item].product;
             if has_crashed {
                 leased.lease.crash();
@@ -52,7 +52,7 @@ impl LockedPurchase<'_> {
                 self.violate(Violation::Release);
             }
             if !leased.lease.excludes_nobody() {
-                self.shop.metrics.presence.free(strategy, product);
+                self.shop.metrics.presence.free_under(strategy, product);
             }
             let may_hand_over = turn.is_some()
                 && self.may_hand_over()

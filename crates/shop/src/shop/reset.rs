@@ -17,6 +17,7 @@ use super::{Shop, factory::StrategyImpl, lock_scope};
 use crate::{
     product::Product,
     strategy::{StrategyId, server::Backend},
+    strategy_key::StrategyKey,
 };
 use locklab_locks::{
     error::BackendError,
@@ -104,10 +105,23 @@ impl Shop {
     /// A store failed, or the lock service of `strategy`.
     pub async fn reset_for(
         &self,
-        _: &ResetTurn,
+        turn: &ResetTurn,
         product: &Product,
         units: u64,
         strategy: Option<StrategyId>,
+        keep: Option<Duration>,
+    ) -> Result<(), ResetError> {
+        self.reset_under(strategy.map(Into::into), turn, product, units, keep).await
+    }
+
+    /// Like [`Self::reset_for`], for any strategy. Internal to Locklab.
+    #[doc(hidden)]
+    pub async fn reset_under(
+        &self,
+        strategy: Option<StrategyKey>,
+        _: &ResetTurn,
+        product: &Product,
+        units: u64,
         keep: Option<Duration>,
     ) -> Result<(), ResetError> {
         let stores = match strategy.map(|id| id.row().store) {
@@ -125,8 +139,9 @@ impl Shop {
                     Ok(stock.generation(product).await?.is_none_or(|now| now.0.is_empty()))
                 })
             };
-            let strategies = || StrategyId::all().filter(move |id| id.row().store == store);
-            let is_scoped = |id| lock_scope::needs_lineage(id) && self.lock_manager(id).is_some();
+            let strategies = || StrategyKey::all().filter(move |id| id.row().store == store);
+            let is_scoped =
+                |id| lock_scope::needs_lineage(id) && self.lock_manager_under(id).is_some();
             let lineage = if strategies().any(is_scoped) {
                 lock_scope::lineage(&self.redis, product).await?
             } else {
@@ -202,7 +217,7 @@ impl Shop {
     async fn evict_all<'a>(
         &self,
         manager: &LockManager,
-        strategy: StrategyId,
+        strategy: StrategyKey,
         product: &Product,
         is_closed: &'a IsClosed<'a>,
     ) -> Result<(), BackendError> {
@@ -225,7 +240,7 @@ async fn holder(lock: &dyn Lock, product: &Product) -> Option<Owner> {
 
 /// Warns if `owner`, who held the lock just after the eviction, still holds it. The second check
 /// filters out waiters that got the lock only to find that the product was reset.
-async fn warn_if_still_held(id: StrategyId, lock: &dyn Lock, product: &Product, owner: &Owner) {
+async fn warn_if_still_held(id: StrategyKey, lock: &dyn Lock, product: &Product, owner: &Owner) {
     if holder(lock, product).await.as_ref() != Some(owner) {
         return;
     }

@@ -27,11 +27,13 @@ impl Shop {
         order_id: &'a str,
     ) -> BoxFuture<'a, Result<Option<ReleaseOutcome>, BackendError>> {
         Box::pin(async move {
-            let all = self.recorder.lease_owners().all().into_iter();
-            let mut own = all.filter_map(|it| Some((it.order_id.clone()?, it)));
-            let owner = own.find(|(id, it)| id.as_str() == order_id && it.product == *product);
-            let Some((order_id, owner)) = owner else { return Ok(None) };
-            let StrategyImpl::Lock(manager) = &self.strategies[owner.strategy] else {
+            let mut owners = self.recorder.lease_owners().with_strategies().into_iter();
+            let found = owners.find_map(|(strategy, owner)| {
+                let id = owner.order_id.clone().filter(|id| id.as_str() == order_id)?;
+                (owner.product == *product).then_some((strategy, id, owner))
+            });
+            let Some((strategy, order_id, owner)) = found else { return Ok(None) };
+            let StrategyImpl::Lock(manager) = &self.strategies[strategy] else {
                 return Ok(None);
             };
             // Before it ends: otherwise, its holder could still hand it over.
@@ -44,8 +46,7 @@ impl Shop {
                 extensions: 0,
                 faults: Faults::default(),
             };
-            let mut recorder =
-                self.recorder.join(&order_id, None, owner.strategy, std::iter::once(product));
+            let mut recorder = self.recorder.join_under(strategy, &order_id, None, [product]);
             let since_ns = recorder.now();
             let release = manager.lock().release(&claim).await?;
             if release == ReleaseOutcome::Released {
@@ -53,7 +54,7 @@ impl Shop {
                 recorder.note(0, EventKind::Released { since_ns, until_ns: None, how });
                 self.metrics.ended_by_force.increment(1);
                 let order_id = order_id.as_str();
-                let lock = owner.strategy.row().name;
+                let lock = strategy.row().name;
                 tracing::warn!(%product, order_id, lock, "lease revoked");
             }
             Ok(Some(release))

@@ -15,7 +15,7 @@ use crate::{
         ledger::{ItemResult, Sale, Sold, StockSnapshot},
         sql::{Change, ReadMode, Selling, SqlStock, Transaction},
     },
-    strategy::StrategyId,
+    strategy_key::StrategyKey,
 };
 use locklab_locks::{error::BackendError, token::OwnerToken, wait::admission::Permit};
 
@@ -76,13 +76,13 @@ impl<'a> StockAccess<'a> {
     /// [`BackendError::Unknown`]: the sales may have been applied, or may still be.
     pub async fn write(
         self,
-        strategy: StrategyId,
+        strategy: StrategyKey,
         order_id: &OwnerToken,
         sales: &[Sale<'_>],
         key: Option<&IdempotencyRecord>,
     ) -> Result<WriteOutcome, BackendError> {
         match self {
-            Self::Plain(stock) => stock.write_as(strategy, order_id, sales, key).await,
+            Self::Plain(stock) => stock.write_under(strategy, order_id, sales, key).await,
             Self::Rows { mut transaction, .. } => {
                 let written =
                     Box::pin(decrement_stock(&mut transaction, order_id, sales, key)).await;

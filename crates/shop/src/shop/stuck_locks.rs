@@ -24,6 +24,7 @@ use crate::{
     outcome::Outcome,
     product::{Item, Product},
     strategy::StrategyId,
+    strategy_key::{StrategyKey, StrategyMap},
 };
 use locklab_locks::{
     lock::holders::{Expiry, Holder, NAMES_MAX, Owner},
@@ -118,24 +119,24 @@ impl Watchlist {
 }
 
 /// A watchlist for each strategy that takes a lock.
-pub(super) struct StuckLocks(EnumMap<StrategyId, Option<Watchlist>>);
+pub(super) struct StuckLocks(StrategyMap<Option<Watchlist>>);
 
 impl StuckLocks {
     pub(super) fn new(dependencies: &Dependencies<'_>) -> Self {
-        Self(EnumMap::from_fn(|id: StrategyId| {
+        Self(StrategyMap::from_fn(|id: StrategyKey| {
             lock_of(id).row().has_lock().then(|| Watchlist {
                 blocked: Mutex::default(),
                 gauges: EnumMap::from_fn(|cause: Cause| {
                     let labels = [("lock", id.row().name), ("cause", cause.into())];
-                    def::LOCKS_STUCK.gauge(dependencies.registry_of(id), &labels)
+                    def::LOCKS_STUCK.gauge(dependencies.registry_for(id), &labels)
                 }),
             })
         }))
     }
 
     /// Starts to watch the products of a `busy` purchase, and stops when a purchase gets the lock.
-    pub(super) fn note(&self, order: &Order, receipt: &Receipt) {
-        let Some(watchlist) = &self.0[order.strategy] else { return };
+    pub(super) fn note(&self, strategy: StrategyKey, order: &Order, receipt: &Receipt) {
+        let Some(watchlist) = &self.0[strategy] else { return };
         // With a mistake, a purchase can end without the product's lock, which may still be stuck.
         let had_lock = receipt.lock_acquired && order.faults.mistake() != Some(Mistake::WrongKey);
         let mut blocked = watchlist.blocked.lock();
@@ -154,8 +155,8 @@ impl StuckLocks {
 }
 
 /// The strategy whose lock this one takes.
-fn lock_of(id: StrategyId) -> StrategyId {
-    if id == StrategyId::Queue { StrategyId::Fenced } else { id }
+fn lock_of(id: StrategyKey) -> StrategyKey {
+    if id == StrategyId::Queue { StrategyId::Fenced.into() } else { id }
 }
 
 impl Shop {
@@ -168,12 +169,13 @@ impl Shop {
         Box::pin(async move {
             loop {
                 time::sleep(POLL_INTERVAL).await;
-                for (id, watchlist) in &self.stuck_locks.0 {
+                for (id, watchlist) in self.stuck_locks.0.entries() {
                     let Some(watchlist) = watchlist else { continue };
                     let products = watchlist.due();
                     if !products.is_empty() {
                         let (held, unseen) =
                             self.holders_for_strategy(lock_of(id), &products).await;
+                        let held = Vec::from_iter(held.into_iter().map(|it| it.lock));
                         watchlist.update(&products, &held, unseen.is_empty());
                     }
                     watchlist.publish();

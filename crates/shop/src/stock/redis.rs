@@ -33,7 +33,8 @@ use crate::{
         idempotency::IdempotencyRecord,
         ledger::{Generation, Sale, Sold, StockSnapshot, Tally},
     },
-    strategy::{Strategy, StrategyId, server::Store},
+    strategy::{Strategy, server::Store},
+    strategy_key::StrategyKey,
 };
 use locklab_locks::{
     clients::{
@@ -108,7 +109,7 @@ impl RedisStock {
 
     async fn write_sales(
         &self,
-        strategy: Option<StrategyId>,
+        strategy: Option<StrategyKey>,
         sales: &[Sale<'_>],
         key: Option<&IdempotencyRecord>,
     ) -> Result<WriteOutcome, BackendError> {
@@ -126,7 +127,7 @@ impl RedisStock {
             let stored = encode(&key.sold(sales.iter().map(Sale::line).collect()))?;
             write.arg(stored).arg(ttl_ms(key));
         }
-        let row = strategy.map(StrategyId::row);
+        let row = strategy.map(StrategyKey::row);
         write.arg(row.map_or("", Strategy::lock_place)).arg(row.map_or("", |row| row.name));
         let reply = self.redis.acked_script(Op::Write, &write, Reply::is_sale).await?;
         reply
@@ -225,9 +226,9 @@ impl Stock for RedisStock {
         self.write_sales(None, sales, key).await
     }
 
-    async fn write_as(
+    async fn write_under(
         &self,
-        strategy: StrategyId,
+        strategy: StrategyKey,
         _: &OwnerToken,
         sales: &[Sale<'_>],
         key: Option<&IdempotencyRecord>,
@@ -244,9 +245,9 @@ impl Stock for RedisStock {
         self.register_fencing_token("", product, generation, token).await
     }
 
-    async fn raise_bar_as(
+    async fn register_token_under(
         &self,
-        strategy: StrategyId,
+        strategy: StrategyKey,
         product: &Product,
         generation: &Generation,
         token: u64,
@@ -254,16 +255,16 @@ impl Stock for RedisStock {
         self.register_fencing_token(strategy.row().lock_place(), product, generation, token).await
     }
 
-    async fn attribute_oversell(
+    async fn attribute_oversell_under(
         &self,
-        seller: StrategyId,
+        seller: StrategyKey,
         product: &Product,
         sale: &Sold,
-    ) -> Result<Vec<(StrategyId, u64)>, BackendError> {
+    ) -> Result<Vec<(StrategyKey, u64)>, BackendError> {
         let mut attribute = ScriptCall::of(&scripts::ATTRIBUTE, 1);
         attribute.arg(self.ledger(product)).arg(&sale.generation.0).arg(sale.oversold());
         attribute.arg(seller.row().name);
-        for other in StrategyId::all().filter(|id| *id != seller && id.row().store == Store::Redis)
+        for other in StrategyKey::all().filter(|id| *id != seller && id.row().store == Store::Redis)
         {
             attribute.arg(other.row().name);
         }

@@ -26,7 +26,7 @@ use crate::{
         idempotency::IdempotencyRecord,
         ledger::{Generation, ItemResult, Sale, Sold, StockSnapshot, Tally},
     },
-    strategy::StrategyId,
+    strategy_key::StrategyKey,
 };
 use locklab_locks::{
     clients::{
@@ -82,7 +82,7 @@ impl SqlStock {
     /// out what the write overwrites, or why it is rejected.
     async fn write_sales(
         &self,
-        strategy: Option<StrategyId>,
+        strategy: Option<StrategyKey>,
         order_id: &OwnerToken,
         sales: &[Sale<'_>],
         key: Option<&IdempotencyRecord>,
@@ -105,7 +105,7 @@ impl SqlStock {
     async fn write_in(
         &self,
         transaction: &mut Transaction,
-        strategy: Option<StrategyId>,
+        strategy: Option<StrategyKey>,
         order_id: &OwnerToken,
         sales: &[Sale<'_>],
         key: Option<&IdempotencyRecord>,
@@ -298,9 +298,9 @@ impl Stock for SqlStock {
         self.write_sales(None, order_id, sales, key).await
     }
 
-    async fn write_as(
+    async fn write_under(
         &self,
-        strategy: StrategyId,
+        strategy: StrategyKey,
         order_id: &OwnerToken,
         sales: &[Sale<'_>],
         key: Option<&IdempotencyRecord>,
@@ -308,12 +308,12 @@ impl Stock for SqlStock {
         self.write_sales(Some(strategy), order_id, sales, key).await
     }
 
-    async fn attribute_oversell(
+    async fn attribute_oversell_under(
         &self,
-        seller: StrategyId,
+        seller: StrategyKey,
         product: &Product,
         sale: &Sold,
-    ) -> Result<Vec<(StrategyId, u64)>, BackendError> {
+    ) -> Result<Vec<(StrategyKey, u64)>, BackendError> {
         if sale.lost_updates() >= sale.oversold() {
             return Ok(vec![(seller, sale.oversold())]);
         }

@@ -271,7 +271,7 @@ mod tests {
     #[test]
     fn rows_are_in_id_order() {
         for id in StrategyId::all() {
-            assert_eq!(id.row().id, id);
+            assert_eq!(id.row().name, id.into_str());
         }
     }
 

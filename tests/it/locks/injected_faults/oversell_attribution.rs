@@ -5,7 +5,8 @@ use locklab_server::lab::HttpLab;
 use locklab_shop::{
     outcome::Outcome,
     product::Product,
-    strategy::{Family, Strategy, StrategyId, table::STRATEGIES},
+    strategy::{Family, Strategy, StrategyId},
+    strategy_key::StrategyKey,
 };
 
 use crate::support::{
@@ -26,8 +27,8 @@ fn lossy_faults(row: &Strategy) -> Option<&'static [&'static str]> {
 /// Sells two units, and reduces the stock by one.
 async fn lose_update(lab: &HttpLab, row: &Strategy, product: &Product) {
     let atomic = strategies_for_store(row.store).find(|it| it.steps.contains(&Step::Take)).unwrap();
-    let purchase = paused(lab, row.id, product, lossy_faults(row).unwrap()).await;
-    sell(lab, atomic.id, product, "between another's read and write").await;
+    let purchase = paused(lab, row.key(), product, lossy_faults(row).unwrap()).await;
+    sell(lab, atomic.key(), product, "between another's read and write").await;
     let late = resume(lab, purchase).await;
     assert_eq!(late.outcome, Outcome::Sold, "{}: {late:?}", row.name);
 }
@@ -36,7 +37,7 @@ async fn lose_update(lab: &HttpLab, row: &Strategy, product: &Product) {
 fn oversold(lab: &HttpLab) -> Vec<(&'static str, usize)> {
     let metrics = lab.exporter().render();
     let units = |name| value(&metrics, &format!("locklab_units_oversold_total{{lock=\"{name}\"}}"));
-    let all = STRATEGIES.iter().map(|row| (row.name, units(row.name) as usize));
+    let all = StrategyKey::rows().map(|row| (row.name, units(row.name) as usize));
     all.filter(|(_, units)| *units > 0).collect()
 }
 
@@ -49,11 +50,11 @@ async fn an_oversell_counts_under_the_strategy_that_lost_the_update() {
     let losing = open(&backends).await;
     let selling = open(&backends).await;
     let mut expected = Vec::new();
-    for culprit in STRATEGIES.iter().filter(|row| lossy_faults(row).is_some()) {
+    for culprit in StrategyKey::rows().filter(|row| lossy_faults(row).is_some()) {
         for seller in strategies_for_store(culprit.store) {
-            let product = product(&losing, culprit.id, 2).await;
+            let product = product(&losing, culprit.key(), 2).await;
             lose_update(&losing, culprit, &product).await;
-            sell(&selling, seller.id, &product, &format!("after {}", culprit.name)).await;
+            sell(&selling, seller.key(), &product, &format!("after {}", culprit.name)).await;
         }
         expected.push((culprit.name, strategies_for_store(culprit.store).count()));
         assert_eq!(oversold(&selling), expected);

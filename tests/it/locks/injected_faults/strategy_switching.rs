@@ -7,7 +7,8 @@ use locklab_shop::{
     outcome::Outcome,
     product::Product,
     stock::{WriteOutcome, ledger::Sale},
-    strategy::{Family, Strategy, StrategyId, server::Store, table::STRATEGIES},
+    strategy::{Family, Strategy, StrategyId, server::Store},
+    strategy_key::StrategyKey,
 };
 
 use crate::support::{
@@ -16,7 +17,7 @@ use crate::support::{
 };
 
 fn is_fenced(row: &Strategy) -> bool {
-    row.has_fencing_token() || row.id == StrategyId::Queue
+    row.has_fencing_token() || row.key() == StrategyId::Queue
 }
 
 async fn assert_correct(lab: &HttpLab, product: &Product, store: Store, sold: i64, context: &str) {
@@ -35,13 +36,13 @@ async fn every_strategy_sells_after_every_other() {
     let product = product(&lab, StrategyId::Safe, 1_000).await;
     lab.shop().reset(&product, 1_000, None).await.unwrap();
     let mut sequence = Vec::new();
-    for (position, first) in STRATEGIES.iter().enumerate() {
-        sequence.extend(STRATEGIES[position..].iter().flat_map(|second| [first, second]));
+    for (position, first) in StrategyKey::rows().enumerate() {
+        sequence.extend(StrategyKey::rows().skip(position).flat_map(|second| [first, second]));
         sequence.push(first);
     }
     let mut previous = "a reset";
     for row in &sequence {
-        sell(&lab, row.id, &product, &format!("after {previous}")).await;
+        sell(&lab, row.key(), &product, &format!("after {previous}")).await;
         previous = row.name;
     }
     for store in [Store::Redis, Store::Postgres, Store::MySql] {
@@ -65,18 +66,18 @@ async fn a_stale_write_is_rejected_whichever_strategy_sold_meanwhile() {
             strategies_for_store(Store::Redis).filter(|next| is_fenced(stale) || is_fenced(next))
         {
             let context = format!("while {} is paused", stale.name);
-            let product = product(&other, stale.id, 5).await;
-            let purchase = paused(&pausing, stale.id, &product, &[PAUSE]).await;
+            let product = product(&other, stale.key(), 5).await;
+            let purchase = paused(&pausing, stale.key(), &product, &[PAUSE]).await;
             // The consumer of a queue holds the lock of `fenced`.
             let manager = other
                 .shop()
-                .lock_manager(stale.id)
+                .lock_manager_under(stale.key())
                 .or(other.shop().lock_manager(StrategyId::Fenced));
             manager.unwrap().lock().clear(&product).await.unwrap();
-            sell(&other, next.id, &product, &context).await;
+            sell(&other, next.key(), &product, &context).await;
             let late = resume(&pausing, purchase).await;
             // A ticket whose write is rejected is delivered again.
-            let expected = if stale.id == StrategyId::Queue {
+            let expected = if stale.key() == StrategyId::Queue {
                 (Outcome::Sold, 2)
             } else {
                 (Outcome::Fenced, 1)

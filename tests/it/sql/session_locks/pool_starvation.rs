@@ -2,7 +2,10 @@
 
 use futures_util::{FutureExt, future::join_all};
 use locklab_locks::wait::admission::Admission;
-use locklab_shop::strategy::{Family, Strategy, server::Store, table::STRATEGIES};
+use locklab_shop::{
+    strategy::{Family, Strategy, server::Store},
+    strategy_key::StrategyKey,
+};
 use serde_json::{Value, json};
 use tokio::time::{Duration, Instant};
 use tokio_util::sync::CancellationToken;
@@ -18,8 +21,7 @@ use crate::support::{
 
 /// The strategies whose buyers can wait while they occupy a database connection.
 fn waiting_in_sql() -> impl Iterator<Item = &'static Strategy> {
-    STRATEGIES
-        .iter()
+    StrategyKey::rows()
         .filter(|row| row.store != Store::Redis && (row.has_lock() || row.locks_rows()))
 }
 

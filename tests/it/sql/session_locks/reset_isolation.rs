@@ -1,7 +1,10 @@
 //! A reset ends only the lock holders of its own product in its own shop.
 
 use futures_util::future::join_all;
-use locklab_shop::strategy::{Strategy, server::Backend, table::STRATEGIES};
+use locklab_shop::{
+    strategy::{Strategy, server::Backend},
+    strategy_key::StrategyKey,
+};
 use serde_json::json;
 use sqlx::Executor;
 
@@ -18,7 +21,7 @@ use crate::support::{
 };
 
 fn locks() -> impl Iterator<Item = &'static Strategy> {
-    STRATEGIES.iter().filter(|row| row.has_lock())
+    StrategyKey::rows().filter(|row| row.has_lock())
 }
 
 /// Starts a purchase that pauses while it holds its lock, and runs `concurrent`.
@@ -204,7 +207,7 @@ async fn a_late_reset_spares_the_next_user_of_a_session() {
 async fn a_cart_may_have_products_that_differ_only_in_case() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::full(&[]).await;
-    join_all(STRATEGIES.iter().filter(|row| row.sells_carts).map(async |row| {
+    join_all(StrategyKey::rows().filter(|row| row.sells_carts).map(async |row| {
         let lock = row.name;
         let products = ["shoe", "Shoe"].map(|it| format!("{it}-{}", row.name));
         for product in &products {

@@ -6,13 +6,14 @@ use serde::{Deserialize, Serialize};
 use tokio::time::Duration;
 
 use locklab_locks::{fault::Fault, mistake::Mistake};
-use locklab_shop::order::Order;
+use locklab_shop::{order::Order, strategy_key::StrategyKey};
 
 /// The plan of one buyer: what to do, and when.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Plan {
     /// The number of the buyer, from 0.
     pub buyer: u32,
+    pub strategy: StrategyKey,
     /// What to buy, and how. Only the first purchase has the id of this order.
     pub order: Order,
     pub faults: Vec<Fault>,
@@ -27,11 +28,11 @@ pub struct Plan {
 
 impl Plan {
     /// A plan to buy once, at the start.
-    pub fn new(buyer: u32, order: Order) -> Self {
+    pub fn new(buyer: u32, strategy: StrategyKey, order: Order) -> Self {
         let faults = Vec::new();
         let after = Duration::ZERO;
         let until = None;
-        Self { buyer, order, faults, mistake: None, after, until, leads: false }
+        Self { buyer, strategy, order, faults, mistake: None, after, until, leads: false }
     }
 
     /// The longest time that the plan may take, apart from delays by others.
@@ -70,7 +71,11 @@ mod tests {
     use locklab_shop::{product::Product, strategy::StrategyId};
 
     fn plan(buyer: u32) -> Plan {
-        Plan::new(buyer, Order::of(StrategyId::default(), Product::default()))
+        Plan::new(
+            buyer,
+            StrategyId::default().into(),
+            Order::of(StrategyId::default(), Product::default()),
+        )
     }
 
     #[test]

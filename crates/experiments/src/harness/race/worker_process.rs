@@ -135,6 +135,7 @@ fn send_event(event: &WorkerEvent) {
 }
 
 /// Campaigns and leads in a loop, until the order is cancelled.
+#[expect(clippy::disallowed_fields, reason = "`leader` takes no added strategy")]
 async fn lead(shop: &Shop, order: &Order) -> Result<(), BackendError> {
     let Some(manager) = shop.leader_lock(order.strategy) else { return Ok(()) };
     let send_event = |career| send_event(&WorkerEvent::Career { at_ns: clock::now_ns(), career });
@@ -148,14 +149,14 @@ pub async fn buy(
     plan: Plan,
     start: Instant,
 ) -> Vec<RunEntry> {
-    let Plan { buyer, mut order, faults, mistake, after, until, .. } = plan;
+    let Plan { buyer, strategy, mut order, faults, mistake, after, until, .. } = plan;
     let deadline = start + until.unwrap_or_default();
     let mut entries = Vec::new();
     time::sleep_until(start + after).await;
     loop {
         order.faults = Faults::with_mistake(faults.clone(), mistake, Arc::clone(metrics));
         let began_ns = clock::now_ns();
-        let receipt = shop.purchase(&order).await;
+        let receipt = shop.purchase_under(strategy, &order).await;
         entries.push(RunEntry::new(buyer, &order, &receipt, began_ns, clock::now_ns()));
         if Instant::now() >= deadline || receipt.outcome == Outcome::SoldOut {
             return entries;

@@ -2,9 +2,9 @@
 
 use maud::{Markup, html};
 
-use locklab_shop::strategy::{
-    StrategyId,
-    details::{self, Command},
+use locklab_shop::{
+    strategy::details::{self, Command},
+    strategy_key::StrategyKey,
 };
 
 pub struct Protocol {
@@ -17,8 +17,8 @@ pub struct Protocol {
 pub const PLAIN_TRANSACTION: Protocol =
     Protocol { title: "Transaction without a row lock", commands: details::PLAIN_TRANSACTION };
 
-pub fn of(strategy: StrategyId) -> Protocol {
-    let details = details::of(strategy);
+pub fn of(strategy: StrategyKey) -> Protocol {
+    let details = strategy.details();
     Protocol { title: details.title, commands: details.commands }
 }
 

@@ -6,7 +6,7 @@ use crate::{
     timeline::{EXPIRY, KILLED, PAUSED, Shade},
 };
 use locklab_locks::{mistake::Mistake, step::Step, wait::RetryPolicy};
-use locklab_shop::strategy::{Family, StrategyId};
+use locklab_shop::strategy::{Expected, Family};
 
 /// The scenarios whose only faults are on the timeline. Others also break backends or the network,
 /// so their timelines do not show the cause.
@@ -70,16 +70,16 @@ fn pitfall(raced: &StrategyRace<'_>) -> &'static str {
 
 fn failure(raced: &StrategyRace<'_>) -> Option<&'static str> {
     let row = raced.strategy.row();
-    Some(match raced.strategy {
+    Some(match row.expected {
         _ if raced.skips_row_lock() => {
             "A plain `SELECT` locks nothing, even in a transaction. Several buyers read the same \
              stock, and the database committed all their writes."
         }
-        StrategyId::None => {
+        Expected::Oversells => {
             "Several buyers read the same stock before any sale was saved. Their writes then \
              overwrote each other."
         }
-        StrategyId::Mutex if raced.run.is_some_and(|run| run.processes > 1) => {
+        Expected::ExactOnOneServer if raced.run.is_some_and(|run| run.processes > 1) => {
             "Each process has its own mutex. Buyers in different processes read the same stock and \
              overwrote each other's writes."
         }
@@ -115,7 +115,7 @@ fn retry_policy(raced: &StrategyRace<'_>) -> Option<&'static str> {
 
 fn success(raced: &StrategyRace<'_>) -> &'static str {
     let row = raced.strategy.row();
-    let is_shared = row.has_lock() && raced.strategy != StrategyId::Mutex;
+    let is_shared = row.has_lock() && row.expected != Expected::ExactOnOneServer;
     let mut spans = raced.timelines.iter().flat_map(|it| &it.lanes).flat_map(|lane| &lane.spans);
     if row.steps.contains(&Step::Take) && has_mark(raced, KILLED) {
         return "The first buyer was killed just before its one atomic operation. It held no lock, \

@@ -23,8 +23,8 @@ use locklab_api::{
 };
 use locklab_locks::lock::{ReleaseOutcome, holders::Expiry};
 use locklab_shop::{
-    shop::lock_holders::{HeldLock, HolderKind, LockSnapshot, Unseen},
-    strategy::StrategyId,
+    shop::lock_holders::{HeldLock, HolderKind, ListedLock, LockListing, LookupFailure, Unseen},
+    strategy_key::StrategyKey,
 };
 
 /// The locks that are currently held.
@@ -36,7 +36,8 @@ pub struct LocksReply {
     /// products that were recently requested or reset on this instance.
     products: usize,
     /// The locks whose state could not be determined.
-    unseen: Vec<Unseen>,
+    #[schema(value_type = Vec<Unseen>)]
+    unseen: Vec<LookupFailure>,
 }
 
 /// A held lock.
@@ -49,7 +50,7 @@ pub struct LockReply {
     name: String,
     /// The strategies that use this same lock. Their purchases exclude each other.
     #[schema(value_type = Vec<String>)]
-    strategies: Vec<StrategyId>,
+    strategies: Vec<StrategyKey>,
     /// The kind of holder.
     holder: HolderKind,
     /// The strategy that acquired the lock; null if unknown to this instance.
@@ -82,9 +83,10 @@ pub enum EndsKind {
     Never,
 }
 
-impl From<&HeldLock> for LockReply {
-    fn from(held: &HeldLock) -> Self {
-        let HeldLock { product, strategies, name, holder, kind, holding, waiting } = held;
+impl From<&ListedLock> for LockReply {
+    fn from(held: &ListedLock) -> Self {
+        let ListedLock { lock, strategy, strategies } = held;
+        let HeldLock { product, name, holder, kind, holding, waiting, .. } = lock;
         let (ends, left_ms) = match holder.ends {
             Expiry::After(remaining) => (EndsKind::Ttl, Some(remaining.as_millis() as u64)),
             Expiry::WithHolder => (EndsKind::Connection, None),
@@ -97,7 +99,7 @@ impl From<&HeldLock> for LockReply {
             name: name.clone(),
             strategies: strategies.clone(),
             holder: *kind,
-            lock: holding.map(|it| it.strategy.row().name),
+            lock: strategy.map(|it| it.row().name),
             order_id: order_id.map(|id| id.as_str().to_owned()),
             token: holder.owner.to_string(),
             held_ms: holding.map(|it| it.since.elapsed().as_millis() as u64),
@@ -109,8 +111,8 @@ impl From<&HeldLock> for LockReply {
     }
 }
 
-impl From<&LockSnapshot> for LocksReply {
-    fn from(LockSnapshot { products, held, unseen, .. }: &LockSnapshot) -> Self {
+impl From<&LockListing> for LocksReply {
+    fn from(LockListing { products, held, unseen, .. }: &LockListing) -> Self {
         Self {
             locks: held.iter().map(LockReply::from).collect(),
             products: *products,
@@ -141,8 +143,8 @@ pub async fn locks(
     let mut fields = Fields::query(uri.query(), LocksParameters::ALL)?;
     let filter = fields.take(&PRODUCT_FILTER)?;
     let locks = match &filter {
-        Some(product) => Arc::new(app.shop.locks_of(product).await),
-        None => app.shop.latest_locks().await,
+        Some(product) => Arc::new(app.shop.list_locks_of(product).await),
+        None => app.shop.list_locks().await,
     };
     if !wants_html(&headers) {
         return Ok(Json(LocksReply::from(&*locks)).into_response());
@@ -214,7 +216,7 @@ pub async fn end_lease(State(app): State<Arc<App>>, request: Request<Body>) -> R
         Err(problem) => {
             let param = given.iter().find(|(name, _)| name == PRODUCT.name);
             let product = param.and_then(|(_, name)| name.parse().ok()).unwrap_or_default();
-            let locks = app.shop.locks_of(&product).await;
+            let locks = app.shop.list_locks_of(&product).await;
             let message = problem.rejection_message();
             let page =
                 ui::lock_holders::one(&product, &locks, app.admin_token.is_some(), Some(&message));

@@ -33,10 +33,8 @@ use locklab_api::{
 use locklab_locks::{mistake::Mistake, step::Step};
 use locklab_shop::{
     backends::BackendStatus,
-    strategy::{
-        StrategyId,
-        server::{Backend, Store},
-    },
+    strategy::server::{Backend, Store},
+    strategy_key::StrategyKey,
 };
 
 /// Every strategy.
@@ -87,7 +85,7 @@ pub async fn strategies(State(app): State<Arc<App>>, headers: HeaderMap) -> Resp
     if wants_html(&headers) {
         return ui::strategies::page(&app.backends, app.admin_token.is_some()).into_response();
     }
-    let strategies = StrategyId::all().map(|id| {
+    let strategies = StrategyKey::all().map(|id| {
         let row = id.row();
         let reason = app.backends.unavailable_reason(row);
         StrategyReply {

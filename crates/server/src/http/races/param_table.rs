@@ -6,7 +6,7 @@ use locklab_api::request::{
     param_types::{BoundedDuration, BoundedInt, NamedVariant},
 };
 use locklab_locks::{mistake::Mistake, wait::RetryPolicy};
-use locklab_shop::strategy::StrategyId;
+use locklab_shop::strategy_key::StrategyKey;
 
 pub type Buyers = BoundedInt<u64, 2, { BUYERS_MAX }>;
 pub type RaceStock = BoundedInt<u64, 1, { STOCK_MAX }>;
@@ -19,7 +19,7 @@ impl NamedVariant for Lesson {}
 
 pub static LESSON: Parameter<Lesson> =
     Parameter::new("lesson", Some("no-lock"), "The preset race to run.");
-pub static RACE_STRATEGIES: Parameter<StrategyId> =
+pub static RACE_STRATEGIES: Parameter<StrategyKey> =
     Parameter::new("lock", None, "The strategies to race, one after another.")
         .repeatable(LOCKS_MAX);
 pub static BUYERS: Parameter<Buyers> =

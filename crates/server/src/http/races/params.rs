@@ -56,7 +56,7 @@ impl RaceRequest {
         let mistake = value(fields, lesson, &RACE_MISTAKE, |it| it.name().to_owned())?;
         let mut locks = Vec::new();
         for lock in fields.take_all(&RACE_STRATEGIES)? {
-            if let Some(required) = lesson.unmet_requirement(lock) {
+            if let Some(required) = lesson.unmet_requirement(lock.row()) {
                 let detail = format!(
                     "this lesson does not support lock={}. Use {required}, such as lock={}",
                     lock.row().name,

@@ -2,8 +2,7 @@
 
 use strum::{EnumString, IntoStaticStr, VariantArray};
 
-use locklab_cli::PitfallsArgs;
-use locklab_shop::strategy::{Family, StrategyId};
+use locklab_shop::strategy::{Family, Strategy};
 
 pub const BUYERS_MAX: u64 = 200;
 pub const STOCK_MAX: u64 = 1_000;
@@ -166,10 +165,9 @@ impl Lesson {
     }
 
     /// What a strategy must be for this lesson, if this one is not.
-    pub fn unmet_requirement(self, strategy: StrategyId) -> Option<&'static str> {
-        let row = strategy.row();
+    pub fn unmet_requirement(self, row: &Strategy) -> Option<&'static str> {
         match self {
-            Self::MissingTtl | Self::LateRelease if !PitfallsArgs::supports(strategy) => {
+            Self::MissingTtl | Self::LateRelease if !row.has_redis_lock() => {
                 Some("a lock in Redis")
             }
             Self::Deadlock if !row.sells_carts => {

@@ -185,10 +185,10 @@ async fn render_progress(app: Arc<App>, race: Arc<Race>) {
         let Doing { what, on_sale } = race.watched.lock().clone();
         let mut tally = None;
         let mut presence = None;
-        if let Some((strategy, product)) = &on_sale {
-            tally = app.shop.tally(product, strategy.row().store).await.ok().flatten();
+        if let Some((base, product)) = &on_sale {
+            tally = app.shop.tally(product, base.row().store).await.ok().flatten();
             let is_in_process = race.wanted.lesson == Lesson::NoLock;
-            presence = is_in_process.then(|| app.shop.metrics().presence.at(*strategy, product));
+            presence = is_in_process.then(|| app.shop.metrics().presence.total(product));
         }
         race.set_progress(race::progress(&what, tally.as_ref(), presence).into_string());
         let finished = updates.wait_for(|updates| updates.ended.is_some());

@@ -19,7 +19,7 @@ use crate::http::{
 };
 use locklab_locks::clients::status::ServerStatus;
 use locklab_report::{counted, html::prose};
-use locklab_shop::{backends::Backends, strategy::table::STRATEGIES};
+use locklab_shop::{backends::Backends, strategy_key::StrategyKey};
 
 /// Pages warn of a backend that uses more than this fraction of its capacity.
 const FULLNESS_THRESHOLD: f64 = 0.8;
@@ -193,7 +193,7 @@ fn item(Alert { alert, what, fix, severity }: &Alert) -> Markup {
 /// Backends that are unavailable, with the strategies that need them, or almost full.
 fn servers(backends: &Backends) -> Vec<Alert> {
     let mut missing: BTreeMap<String, Vec<&str>> = BTreeMap::new();
-    for strategy in STRATEGIES.iter().filter(|it| backends.has(it)) {
+    for strategy in StrategyKey::rows().filter(|it| backends.has(it)) {
         if let Some(reason) = backends.unavailable_reason(strategy) {
             missing.entry(reason).or_default().push(strategy.name);
         }

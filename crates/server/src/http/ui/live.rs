@@ -31,7 +31,7 @@ use locklab_api::{
     scrape::{Buckets, Counts},
 };
 use locklab_report::summary::short;
-use locklab_shop::{outcome::Outcome, strategy::StrategyId};
+use locklab_shop::{outcome::Outcome, strategy_key::StrategyKey};
 
 /// How many of the latest samples give the current throughput.
 const RATE_SAMPLES: usize = 3;
@@ -258,7 +258,7 @@ fn strategies(series_store: &TimeSeriesStore) -> Markup {
     }
 }
 
-fn row(id: StrategyId, counts: &Counts) -> Markup {
+fn row(id: StrategyKey, counts: &Counts) -> Markup {
     let count = |count: f64| (ui::format_thousands(count), true);
     let fault = |count: f64| (ui::format_thousands(count), count == 0.0);
     let measure = |text: Option<String>| (text.unwrap_or_else(|| "–".to_owned()), true);
@@ -292,6 +292,7 @@ mod tests {
 
     use super::*;
     use locklab_api::scrape::Scrape;
+    use locklab_shop::strategy::StrategyId;
 
     #[test]
     fn small_values_are_not_shown_as_zero() {

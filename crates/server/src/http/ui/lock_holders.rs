@@ -7,8 +7,8 @@ use locklab_locks::lock::holders::Expiry;
 use locklab_report::counted;
 use locklab_shop::{
     product::Product,
-    shop::lock_holders::{HeldLock, HolderKind, LockSnapshot, Unseen},
-    strategy::StrategyId,
+    shop::lock_holders::{HeldLock, HolderKind, ListedLock, LockListing, LookupFailure},
+    strategy_key::StrategyKey,
 };
 use tokio::time::Duration;
 
@@ -17,7 +17,7 @@ const SLOW_PURCHASE_REQUESTS: [&str; 2] =
     ["reset?product=slow&stock=1", "purchase?product=slow&lock=safe&delay=10s&ttl=20s"];
 
 /// The page with the locks of recently requested products.
-pub fn all(locks: &LockSnapshot, requires_token: bool) -> Page {
+pub fn all(locks: &LockListing, requires_token: bool) -> Page {
     let main = html! {
         p.lead {
             "This page shows who holds the lock on each recently requested product. Locklab reads \
@@ -46,13 +46,13 @@ pub fn all(locks: &LockSnapshot, requires_token: bool) -> Page {
 /// itself. `rejection` is the reason why a revocation was rejected.
 pub fn one(
     product: &Product,
-    locks: &LockSnapshot,
+    locks: &LockListing,
     requires_token: bool,
     rejection: Option<&str>,
 ) -> Page {
-    let revocable = locks.held.iter().filter_map(|lock| {
+    let revocable = locks.held.iter().filter_map(|ListedLock { lock, strategy, .. }| {
         let order_id = lock.holding.as_ref()?.order_id.as_ref()?;
-        Some((order_id.as_str(), lock.holding.as_ref()?.strategy.row().name))
+        Some((order_id.as_str(), strategy.as_ref()?.row().name))
     });
     let main = html! {
         @if let Some(rejection) = rejection { p.verdict.not-passed role="alert" { (rejection) } }
@@ -80,8 +80,8 @@ pub fn one(
 const COLUMNS: [&str; 5] = ["Holder", "Held for", "Expires", "Waiters", "Strategies"];
 
 /// The table of the locks that are held. Viewers of `/locks` receive it every second.
-pub fn table(locks: &LockSnapshot) -> Markup {
-    let LockSnapshot { products, held, unseen, .. } = locks;
+pub fn table(locks: &LockListing) -> Markup {
+    let LockListing { products, held, unseen, .. } = locks;
     html! {
         div #locks {
             @if held.is_empty() {
@@ -100,7 +100,7 @@ pub fn table(locks: &LockSnapshot) -> Markup {
                     }
                 }
             }
-            @for Unseen { strategies, reason } in unseen {
+            @for LookupFailure { strategies, reason } in unseen {
                 p.status.not-passed {
                     span { "Cannot read the locks of " (names(strategies)) ": " (reason) }
                 }
@@ -112,8 +112,9 @@ pub fn table(locks: &LockSnapshot) -> Markup {
     }
 }
 
-fn row(held: &HeldLock) -> Markup {
-    let HeldLock { product, strategies, name, holder, kind, holding, waiting } = held;
+fn row(held: &ListedLock) -> Markup {
+    let ListedLock { lock, strategy, strategies } = held;
+    let HeldLock { product, name, holder, kind, holding, waiting, .. } = lock;
     let since = holding.as_ref().map(|it| it.since.elapsed());
     html! {
         tr {
@@ -126,8 +127,8 @@ fn row(held: &HeldLock) -> Markup {
                 strong { (holder_label(*kind)) }
                 br;
                 span.seen {
-                    @if let Some(holding) = holding {
-                        (ui::strategy_name(holding.strategy.row().name)) ", "
+                    @if let (Some(holding), Some(strategy)) = (holding, strategy) {
+                        (ui::strategy_name(strategy.row().name)) ", "
                         @if let Some(id) = &holding.order_id {
                             "order " (id.as_str().get(..8).unwrap_or_default()) "…, "
                         }
@@ -164,7 +165,7 @@ fn holder_label(kind: HolderKind) -> &'static str {
     }
 }
 
-fn names(strategies: &[StrategyId]) -> Markup {
+fn names(strategies: &[StrategyKey]) -> Markup {
     html! {
         @for (index, id) in strategies.iter().enumerate() {
             @if index > 0 { ", " }

@@ -35,9 +35,10 @@ use locklab_shop::{
     measure::clock,
     outcome::Outcome,
     product::Product,
-    shop::recent_products::RecentProduct,
+    shop::recent_products::ListedProduct,
     stock::{AuditInput, ledger::Tally},
-    strategy::{StrategyId, server::Store},
+    strategy::server::Store,
+    strategy_key::StrategyKey,
 };
 
 /// The most products that the list audits, in all and of one family.
@@ -75,7 +76,7 @@ pub async fn products(State(app): State<Arc<App>>, uri: Uri) -> Result<Page, Pro
 }
 
 /// The query of a link to a product. Browsers would remove `.` and `..` from a path.
-fn query_of(product: &Product, strategy: Option<StrategyId>) -> String {
+fn query_of(product: &Product, strategy: Option<StrategyKey>) -> String {
     let lock = strategy.map(|id| format!("&lock={}", id.row().name)).unwrap_or_default();
     format!("?product={product}{lock}")
 }
@@ -85,7 +86,7 @@ async fn list(app: &App) -> Page {
     let mut budget = LISTED_MAX;
     let mut rows = Vec::new();
     let mut omitted = 0;
-    for (prefix, members) in families(app.shop.latest()) {
+    for (prefix, members) in families(app.shop.list_products()) {
         if budget == 0 {
             omitted += members.len();
             continue;
@@ -173,7 +174,7 @@ impl AuditSummary {
 }
 
 fn row(
-    RecentProduct { product, at, strategy }: &RecentProduct,
+    ListedProduct { product, at, strategy }: &ListedProduct,
     audited: Option<&AuditSummary>,
 ) -> Markup {
     let recorded = audited.and_then(|audit_summary| audit_summary.last_lock.as_deref());
@@ -209,13 +210,13 @@ fn row(
 }
 
 /// Links to the remaining products of a family.
-fn folded_row(prefix: &str, products: &[RecentProduct]) -> Markup {
+fn folded_row(prefix: &str, products: &[ListedProduct]) -> Markup {
     html! {
         tr.folded {
             td colspan=(COLUMNS.len() + 1) {
                 details {
                     summary { (products.len()) " more named " (prefix) "-* (open one to audit it)" }
-                    @for RecentProduct { product, strategy, .. } in products {
+                    @for ListedProduct { product, strategy, .. } in products {
                         a href={ "/products" (query_of(product, *strategy)) } { (product) } " "
                     }
                 }

@@ -7,7 +7,8 @@ use crate::http::ui::{self, Page, docs};
 use locklab_report::html::prose;
 use locklab_shop::{
     backends::Backends,
-    strategy::{Expected, Family, Strategy, StrategyId, details, table::STRATEGIES},
+    strategy::{Expected, Family, Strategy, StrategyId},
+    strategy_key::StrategyKey,
 };
 
 /// An entry of the shortlist.
@@ -97,8 +98,8 @@ pub fn page(backends: &Backends, requires_token: bool) -> Page {
                     span { "Strategy" } span { "Guarantee" } span.store { "Data store" }
                     @for cost in COSTS { span.number { (cost) } }
                 }
-                @for row in STRATEGIES.iter().filter(|row| group(row) == name) {
-                    (entry(row, backends.unavailable_reason(row).as_deref(), requires_token))
+                @for strategy in StrategyKey::all().filter(|it| group(it.row()) == name) {
+                    (entry(strategy, backends, requires_token))
                 }
             }
         }
@@ -161,13 +162,15 @@ fn card(ShortlistEntry { id, title, use_if, risk, also }: &ShortlistEntry) -> Ma
     }
 }
 
-fn entry(row: &Strategy, unavailable: Option<&str>, requires_token: bool) -> Markup {
+fn entry(strategy: StrategyKey, backends: &Backends, requires_token: bool) -> Markup {
+    let row = strategy.row();
+    let unavailable = backends.unavailable_reason(row);
     let (class, guarantee) = guarantee(row.expected);
     let costs = costs(row).unwrap_or_else(|| COSTS.map(|_| "–".to_owned()));
     html! {
         details {
             summary.columns {
-                span { (ui::strategy_name(row.name)) " " small { (details::of(row.id).mechanism) } }
+                span { (ui::strategy_name(row.name)) " " small { (strategy.details().mechanism) } }
                 span { span.pill.(class) { (guarantee) } }
                 span.store { span.unseen { "Data store: " } (row.store.name()) }
                 @for (name, cost) in COSTS.iter().zip(&costs) {
@@ -190,7 +193,7 @@ fn entry(row: &Strategy, unavailable: Option<&str>, requires_token: bool) -> Mar
                         }
                     }
                     dt { "Data store" } dd { code { (row.store.name()) } }
-                    @if let Some(reason) = unavailable {
+                    @if let Some(reason) = &unavailable {
                         dt { "Not available" } dd.away { (ui::flags(reason)) }
                     }
                 }

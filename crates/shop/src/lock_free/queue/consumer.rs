@@ -388,7 +388,7 @@ impl Consumers {
                     note_sale(recorder, (0, since_ns), sale, fencing_token);
                 }
                 let items = [Item { product: product.clone(), quantity: *quantity }];
-                self.oversells.count(&self.stock, StrategyId::Queue, &items, &sales).await;
+                self.oversells.count(&self.stock, StrategyId::Queue.into(), &items, &sales).await;
                 TicketOutcome::Completed
             }
             WriteOutcome::Repeated(_) => TicketOutcome::Completed,

@@ -28,8 +28,13 @@ pub struct GetThenSet {
 }
 
 impl GetThenSet {
-    pub fn new(lock: Arc<dyn Lock>, redis: Arc<RedisClient>, order: &Order) -> Self {
-        Self { lock, redis, strategy: order.strategy.row(), gap: order.delay.min(GAP_MAX) }
+    pub fn new(
+        lock: Arc<dyn Lock>,
+        redis: Arc<RedisClient>,
+        strategy: &'static Strategy,
+        order: &Order,
+    ) -> Self {
+        Self { lock, redis, strategy, gap: order.delay.min(GAP_MAX) }
     }
 }
 

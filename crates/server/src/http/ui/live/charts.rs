@@ -12,7 +12,7 @@ use locklab_report::{
     picture::{Curve, TimeSeries},
     svg,
 };
-use locklab_shop::{outcome::Outcome, strategy::StrategyId};
+use locklab_shop::{outcome::Outcome, strategy_key::StrategyKey};
 
 /// The width of a chart in pixels. It fits a phone, or a third of a wide screen.
 const CHART_WIDTH: i32 = 356;
@@ -147,13 +147,13 @@ fn scheduler_wait(steps: &[Step]) -> Lines {
 }
 
 fn by_strategy(steps: &[Step], value: fn(&Counts) -> f64) -> Lines {
-    let line = |id: StrategyId| {
+    let line = |id: StrategyKey| {
         let of = |step: &Step| step.strategies[id].as_ref().map_or(NO_DATA, value);
         let points: Vec<(f64, f64)> = steps.iter().map(|step| (step.at, of(step))).collect();
         let has_data = points.iter().any(|(_, value)| value.is_finite());
-        has_data.then(|| (id as usize, Curve { name: id.row().name.to_owned(), points }))
+        has_data.then(|| (id.index(), Curve { name: id.row().name.to_owned(), points }))
     };
-    StrategyId::all().filter_map(line).collect()
+    StrategyKey::all().filter_map(line).collect()
 }
 
 /// An idle strategy has a rate of 0, whereas its shares and quantiles have a gap.
@@ -168,16 +168,16 @@ fn rates(steps: &[Step], count: fn(&Counts) -> f64) -> Lines {
 }
 
 fn running_totals(steps: &[Step], count: fn(&Counts) -> f64) -> Lines {
-    let line = |id: StrategyId| {
+    let line = |id: StrategyKey| {
         steps.iter().find(|step| step.strategies[id].is_some())?;
         let mut total = 0.0;
         let points = steps.iter().map(|step| {
             total += step.strategies[id].as_ref().map_or(0.0, count);
             (step.at, total)
         });
-        Some((id as usize, Curve { name: id.row().name.to_owned(), points: points.collect() }))
+        Some((id.index(), Curve { name: id.row().name.to_owned(), points: points.collect() }))
     };
-    StrategyId::all().filter_map(line).collect()
+    StrategyKey::all().filter_map(line).collect()
 }
 
 #[cfg(test)]
@@ -188,6 +188,7 @@ mod tests {
 
     use super::*;
     use locklab_api::scrape::Scrape;
+    use locklab_shop::strategy::StrategyId;
 
     #[test]
     fn retries_are_a_rate_and_ttl_violations_a_total() {

@@ -3,7 +3,6 @@
 
 use std::cmp::Reverse;
 
-use enum_map::EnumMap;
 use maud::{Markup, html};
 use tokio::time::{Duration, Instant};
 
@@ -13,7 +12,10 @@ use crate::http::ui::{
 };
 use locklab_api::scrape::Counts;
 use locklab_report::html::prose;
-use locklab_shop::{outcome::Outcome, strategy::StrategyId};
+use locklab_shop::{
+    outcome::Outcome,
+    strategy_key::{StrategyKey, StrategyMap},
+};
 
 /// A strategy's run ends if it is idle for longer than this.
 const RUN_GAP: Duration = Duration::from_millis(3_500);
@@ -26,7 +28,7 @@ struct Run {
 
 /// When each run was last active, and its result.
 fn runs(store: &TimeSeriesStore) -> Vec<(Instant, String)> {
-    let mut runs = EnumMap::<StrategyId, Vec<Run>>::default();
+    let mut runs = StrategyMap::<Vec<Run>>::default();
     for second in &store.seconds {
         for (_, id, counts) in &second.strategies {
             match runs[*id].last_mut().filter(|run| second.at - run.ended <= RUN_GAP) {
@@ -38,8 +40,8 @@ fn runs(store: &TimeSeriesStore) -> Vec<(Instant, String)> {
             }
         }
     }
-    let runs = runs.iter().flat_map(|(id, runs)| runs.iter().map(move |run| (id, run)));
-    let describe = |(id, Run { ended, counts }): (StrategyId, &Run)| {
+    let runs = runs.entries().flat_map(|(id, runs)| runs.iter().map(move |run| (id, run)));
+    let describe = |(id, Run { ended, counts }): (StrategyKey, &Run)| {
         let [sold, oversold] =
             [counts.purchases[Outcome::Sold], counts.oversold].map(format_thousands);
         let mistakes: String = mistake_facts(counts).map(|it| format!("; {it}")).collect();
@@ -80,6 +82,7 @@ mod tests {
 
     use super::*;
     use locklab_api::scrape::Scrape;
+    use locklab_shop::strategy::StrategyId;
 
     #[test]
     fn each_run_is_listed_with_its_result() {

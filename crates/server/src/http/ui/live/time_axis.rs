@@ -1,12 +1,11 @@
 //! The time axis of the live charts. It spans only the periods with purchases, and widens the short
 //! ones, so that every load test is legible, however long ago it was and whatever ran beside it.
 
-use enum_map::EnumMap;
 use tokio::time::Instant;
 
 use crate::http::ui::live_data::time_series::{Second, TimeSeriesStore};
 use locklab_api::scrape::{Counts, Load};
-use locklab_shop::strategy::StrategyId;
+use locklab_shop::strategy_key::StrategyMap;
 
 /// How many idle samples stay on each side of a period with purchases.
 const MARGIN: usize = 2;
@@ -24,7 +23,7 @@ pub struct Step {
     pub at: f64,
     /// Its duration, in seconds.
     pub took: f64,
-    pub strategies: EnumMap<StrategyId, Option<Counts>>,
+    pub strategies: StrategyMap<Option<Counts>>,
     pub load: Load,
 }
 
@@ -123,8 +122,12 @@ impl<'a> TimeAxis<'a> {
             period.chunk_by(move |one, next| is_dense && number(one.1) == number(next.1))
         });
         let step = |chunk: &[Point<'_>]| {
-            let mut step =
-                Step { at: 0.0, took: 0.0, strategies: EnumMap::default(), load: Load::default() };
+            let mut step = Step {
+                at: 0.0,
+                took: 0.0,
+                strategies: StrategyMap::default(),
+                load: Load::default(),
+            };
             for (at, second) in chunk {
                 step.at = *at;
                 step.took += second.took.as_secs_f64();
@@ -148,6 +151,7 @@ mod tests {
     use super::*;
     use locklab_api::scrape::Scrape;
     use locklab_shop::outcome::Outcome;
+    use locklab_shop::strategy::StrategyId;
 
     /// Five minutes, with a sale in each second that `sells` accepts.
     fn store(sells: impl Fn(u64) -> bool) -> TimeSeriesStore {

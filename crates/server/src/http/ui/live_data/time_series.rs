@@ -9,7 +9,7 @@ use std::{
 use tokio::time::{Duration, Instant};
 
 use locklab_api::scrape::{Counts, Load, Scrape};
-use locklab_shop::strategy::StrategyId;
+use locklab_shop::strategy_key::{StrategyKey, StrategyMap};
 
 pub const SPAN: Duration = Duration::from_secs(300);
 const EVENTS_MAX: usize = 50;
@@ -22,11 +22,11 @@ pub struct Second {
     /// The time between the two readings, which can be longer than a second.
     pub took: Duration,
     /// The counts of each strategy for which anything was counted, with the number of the server.
-    pub strategies: Vec<(u16, StrategyId, Counts)>,
+    pub strategies: Vec<(u16, StrategyKey, Counts)>,
     /// The load of all servers together.
     pub load: Load,
     /// The strategies that this process raced between the two readings.
-    raced: Vec<StrategyId>,
+    raced: Vec<StrategyKey>,
 }
 
 impl Second {
@@ -127,22 +127,26 @@ impl TimeSeriesStore {
     }
 
     /// Records which strategies were raced during the latest sample.
-    pub fn mark_raced(&mut self, raced: Vec<StrategyId>) {
+    pub fn mark_raced(&mut self, raced: Vec<StrategyKey>) {
         if let Some(second) = self.seconds.back_mut() {
             second.raced = raced;
         }
     }
 
     /// The counts of each strategy, over the last `window`.
-    pub fn totals(&self, window: Duration) -> Vec<(StrategyId, Counts)> {
+    pub fn totals(&self, window: Duration) -> Vec<(StrategyKey, Counts)> {
         self.totals_if(window, |_| true)
     }
 
     /// Like [`Self::totals`], for the samples that `keep` accepts. Its argument is whether the
     /// strategy was in a race at the time.
-    pub fn totals_if(&self, window: Duration, keep: fn(bool) -> bool) -> Vec<(StrategyId, Counts)> {
+    pub fn totals_if(
+        &self,
+        window: Duration,
+        keep: fn(bool) -> bool,
+    ) -> Vec<(StrategyKey, Counts)> {
         let Some((now, _)) = self.last else { return Vec::new() };
-        let mut totals = enum_map::EnumMap::<StrategyId, Option<Counts>>::default();
+        let mut totals = StrategyMap::<Option<Counts>>::default();
         for second in self.seconds.iter().filter(|second| now - second.at < window) {
             for (server, id, counts) in &second.strategies {
                 if keep(*server == LOCAL_SERVER && second.raced.contains(id)) {
@@ -150,7 +154,7 @@ impl TimeSeriesStore {
                 }
             }
         }
-        totals.into_iter().filter_map(|(id, counts)| Some((id, counts?))).collect()
+        totals.into_entries().filter_map(|(id, counts)| Some((id, counts?))).collect()
     }
 
     /// The load of all servers, over the last `window`.
@@ -220,6 +224,7 @@ fn admin_events(before: &Scrape, now: &Scrape) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use locklab_shop::strategy::StrategyId;
 
     fn reading(resets: f64, is_up: bool, circuit: &str) -> Scrape {
         let mut reading = Scrape { resets, ..Scrape::default() };

@@ -1,10 +1,10 @@
 //! Recognizes generated product names, so that one load test does not fill the product list.
 
-use locklab_shop::{shop::recent_products::RecentProduct, strategy::StrategyId};
+use locklab_shop::{shop::recent_products::ListedProduct, strategy_key::StrategyKey};
 
 /// Groups products by [`prefix`], in the order of each group's first member.
-pub fn families(products: Vec<RecentProduct>) -> Vec<(String, Vec<RecentProduct>)> {
-    let mut families: Vec<(String, Vec<RecentProduct>)> = Vec::new();
+pub fn families(products: Vec<ListedProduct>) -> Vec<(String, Vec<ListedProduct>)> {
+    let mut families: Vec<(String, Vec<ListedProduct>)> = Vec::new();
     for recent in products {
         let prefix = prefix(&recent.product.to_string()).to_owned();
         match families.iter_mut().find(|(known, _)| *known == prefix) {
@@ -36,6 +36,6 @@ pub fn origin(name: &str) -> Option<&'static str> {
     }
     let (start, random) = name.rsplit_once('-')?;
     let is_random = random.len() == 8 && random.chars().all(|it| it.is_ascii_hexdigit());
-    let has_strategy = StrategyId::all().any(|id| start.ends_with(&format!("-{}", id.row().name)));
+    let has_strategy = StrategyKey::all().any(|id| start.ends_with(&format!("-{}", id.row().name)));
     (is_random && has_strategy).then_some("Race")
 }

@@ -14,7 +14,10 @@ use crate::http::{
 };
 use locklab_locks::{mistake::Mistake, wait::RetryPolicy};
 use locklab_report::counted;
-use locklab_shop::strategy::{Strategy, StrategyId, table::STRATEGIES};
+use locklab_shop::{
+    strategy::{Strategy, StrategyId},
+    strategy_key::StrategyKey,
+};
 
 /// Renders the form with the given values. `rejected` says why the last submission was rejected.
 pub fn page(app: &App, given: &[(String, String)], rejected: Option<&str>) -> Page {
@@ -46,7 +49,7 @@ pub fn page(app: &App, given: &[(String, String)], rejected: Option<&str>) -> Pa
 }
 
 fn suitable(lesson: Lesson) -> impl Iterator<Item = &'static Strategy> {
-    STRATEGIES.iter().filter(move |row| lesson.unmet_requirement(row.id).is_none())
+    StrategyKey::rows().filter(move |row| lesson.unmet_requirement(row).is_none())
 }
 
 /// Says how to get PostgreSQL, or what is wrong with the configured one.

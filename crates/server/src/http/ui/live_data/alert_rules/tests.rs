@@ -103,7 +103,7 @@ fn no_alert_recommends_what_the_strategy_already_has() {
             let recommends = |it: &&Strategy| fix.contains(&format!("`lock={}`", it.name));
             for other in STRATEGIES.iter().filter(recommends) {
                 recommendations += 1;
-                assert_ne!(other.id, strategy.id, "{at}");
+                assert_ne!(other.name, strategy.name, "{at}");
                 assert!(!(other.renews_leases && strategy.renews_leases), "{at}");
                 assert!(!(other.has_fencing_token() && strategy.has_fencing_token()), "{at}");
             }

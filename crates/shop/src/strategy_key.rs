@@ -1,0 +1,161 @@
+//! Identifies a strategy inside the program. Unlike [`StrategyId`], the set of keys can grow.
+//!
+//! Released types, such as `Order`, can hold only the id of a strategy's *base*: the released
+//! strategy that is most like it. So the key travels beside them, to functions named `…_under`.
+//! `clippy.toml` rejects a read of those ids, which would report the base in place of the strategy.
+//!
+//! Internal to Locklab: any version may change or remove these items, and the functions that take
+//! or return them.
+
+use std::{
+    fmt,
+    ops::{Index, IndexMut},
+    str::FromStr,
+};
+
+use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error};
+
+use crate::strategy::{
+    Strategy, StrategyId,
+    details::{self, Details},
+    id::UnknownStrategy,
+    table::STRATEGIES,
+};
+
+/// A strategy of this process. It is serialized as its name.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub struct StrategyKey(u8);
+
+impl StrategyKey {
+    /// All strategies, in display order.
+    pub fn all() -> impl Iterator<Item = Self> + Clone {
+        (0..STRATEGIES.len()).map(|index| Self(index as u8))
+    }
+
+    /// The rows of all strategies, in display order.
+    pub fn rows() -> impl Iterator<Item = &'static Strategy> + Clone {
+        Self::all().map(Self::row)
+    }
+
+    #[inline]
+    #[must_use]
+    pub fn row(self) -> &'static Strategy {
+        &STRATEGIES[self.index()]
+    }
+
+    #[must_use]
+    pub fn details(self) -> Details {
+        details::of(self.base())
+    }
+
+    /// The id that stands for this strategy in released types. It has the same store and family.
+    #[must_use]
+    #[expect(clippy::disallowed_fields, reason = "the caller asks for the base")]
+    pub fn base(self) -> StrategyId {
+        self.row().id
+    }
+
+    /// The position in [`Self::all`].
+    #[inline]
+    #[must_use]
+    pub fn index(self) -> usize {
+        self.0.into()
+    }
+}
+
+impl Default for StrategyKey {
+    fn default() -> Self {
+        StrategyId::default().into()
+    }
+}
+
+impl From<StrategyId> for StrategyKey {
+    fn from(id: StrategyId) -> Self {
+        Self(id as u8)
+    }
+}
+
+impl PartialEq<StrategyId> for StrategyKey {
+    fn eq(&self, id: &StrategyId) -> bool {
+        *self == Self::from(*id)
+    }
+}
+
+impl Strategy {
+    /// The key of this row, or of its base if the row is not registered.
+    #[doc(hidden)]
+    #[must_use]
+    #[expect(clippy::disallowed_fields, reason = "only for a row that has no key")]
+    pub fn key(&self) -> StrategyKey {
+        self.name.parse().unwrap_or_else(|_| self.id.into())
+    }
+}
+
+impl FromStr for StrategyKey {
+    type Err = UnknownStrategy;
+
+    fn from_str(name: &str) -> Result<Self, Self::Err> {
+        Self::all().find(|key| key.row().name == name).ok_or(UnknownStrategy)
+    }
+}
+
+impl fmt::Debug for StrategyKey {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.row().name)
+    }
+}
+
+impl Serialize for StrategyKey {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(self.row().name)
+    }
+}
+
+impl<'de> Deserialize<'de> for StrategyKey {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let name = String::deserialize(deserializer)?;
+        name.parse().map_err(|_| D::Error::custom(format!("no strategy is named {name:?}")))
+    }
+}
+
+/// A value for each strategy.
+#[derive(Debug, Clone)]
+pub struct StrategyMap<T>(Vec<T>);
+
+impl<T> StrategyMap<T> {
+    pub fn from_fn(value: impl FnMut(StrategyKey) -> T) -> Self {
+        Self(StrategyKey::all().map(value).collect())
+    }
+
+    pub fn entries(&self) -> impl Iterator<Item = (StrategyKey, &T)> {
+        StrategyKey::all().zip(&self.0)
+    }
+
+    pub fn into_entries(self) -> impl Iterator<Item = (StrategyKey, T)> {
+        StrategyKey::all().zip(self.0)
+    }
+
+    pub fn values(&self) -> impl Iterator<Item = &T> {
+        self.0.iter()
+    }
+}
+
+impl<T: Default> Default for StrategyMap<T> {
+    fn default() -> Self {
+        Self::from_fn(|_| T::default())
+    }
+}
+
+impl<T, K: Into<StrategyKey>> Index<K> for StrategyMap<T> {
+    type Output = T;
+
+    fn index(&self, key: K) -> &T {
+        &self.0[key.into().index()]
+    }
+}
+
+impl<T, K: Into<StrategyKey>> IndexMut<K> for StrategyMap<T> {
+    fn index_mut(&mut self, key: K) -> &mut T {
+        &mut self.0[key.into().index()]
+    }
+}
