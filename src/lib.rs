@@ -8,6 +8,7 @@
 pub mod program;
 
 pub use locklab_server::{http, lab, scenario, server, signals, telemetry};
+pub use locklab_shop::registry;
 
 // Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]

@@ -35,6 +35,8 @@ const RUNTIME_SHUTDOWN_TIMEOUT: Duration = Duration::from_millis(500);
 /// The runtime is made here and not in `main.rs`, because generic code is compiled where futures
 /// are polled: the binary would compile most of the library a second time.
 pub fn run() -> ExitCode {
+    // This fails only if the caller has already fixed the set of strategies.
+    locklab_shop::registry::register([]).ok();
     revision::tell(env!("LOCKLAB_REVISION"));
     locklab_report::html::set_manual(manual_page);
     // The programs under test inherit the environment, and may need variables such as PGHOST.
@@ -78,6 +80,11 @@ pub fn run() -> ExitCode {
 #[must_use]
 pub fn command_line() -> clap::Command {
     Cli::command_line_with(&extra_commands())
+}
+
+/// The command line that [`run`] parses, in which `--lock` also takes added strategies.
+fn full_command_line() -> clap::Command {
+    locklab_cli::with_added_strategies(command_line())
 }
 
 /// The subcommands that the public [`locklab_cli::Command`] has no variant for.
@@ -156,9 +163,9 @@ async fn run_command(invocation: Invocation<'_>, config: &Config) -> ExitCode {
             let run = async |config: &Config| scenario::run(config, requested).await;
             run_scenario(config, REPORT_TIMEOUT, run).await
         }
-        Invocation::Completions(args) => command_exit(print(&args.script(&command_line()))),
+        Invocation::Completions(args) => command_exit(print(&args.script(&full_command_line()))),
         Invocation::Man(args) => {
-            command_exit(args.write(&command_line()).and_then(|page| print(&page)))
+            command_exit(args.write(&full_command_line()).and_then(|page| print(&page)))
         }
         Invocation::Healthcheck => command_exit(http_client::check(config.listen).await),
     };

@@ -4,18 +4,16 @@ use std::{ops::RangeInclusive, path::PathBuf};
 
 use clap::{
     Arg, ArgMatches, Args, Command,
-    builder::{PossibleValue, PossibleValuesParser, TypedValueParser},
+    builder::{PossibleValue, PossibleValuesParser},
 };
 use tokio::time::Duration;
 
 use super::{
+    lock_flag::StrategyFilter,
     output::OutputArgs,
     parsers::{positive_duration, random, seed},
 };
-use locklab_shop::{
-    number,
-    strategy::{Expected, StrategyId},
-};
+use locklab_shop::{number, strategy::StrategyId};
 
 const NAME: &str = "choose-ttl";
 /// The flags that apply only when hold times are measured here.
@@ -24,11 +22,6 @@ const MEASUREMENT_FLAGS: [&str; 4] = ["samples", "work_p50", "work_p99", "concur
 const WORK_MAX: Duration = Duration::from_secs(2);
 /// The range of `--risk`. The maximum of a million samples cannot establish a lower risk.
 const RISKS: RangeInclusive<f64> = 3e-6..=0.5;
-
-/// How to size a lease that renews itself.
-const RENEWAL_RULE: &str = "this lock renews its lease, so hold times do not matter. Its TTL is how \
-    long others wait after a crash. Choose one above the renewal interval plus the longest pause or \
-    network stall. See docs/choosing.md#choosing-a-ttl";
 
 /// The hold times, the lock and the risk from which a ttl is chosen.
 #[derive(Debug, Clone, Args)]
@@ -47,7 +40,7 @@ pub struct ChooseTtlArgs {
     pub risk: f64,
 
     /// Locking strategy to test. You must choose a strategy whose lock has a fixed TTL
-    #[arg(long, default_value = "safe", value_parser = ttl_strategy_parser())]
+    #[arg(long, default_value = "safe", value_parser = StrategyFilter::FixedTtl.parser())]
     pub lock: StrategyId,
 
     /// Number of test purchases for measuring lock hold times
@@ -137,18 +130,6 @@ impl HoldsFormat {
         let decimal_mark = value("decimal-mark").map(|it| if it == "comma" { ',' } else { '.' });
         Self { column: value("column"), unit: value("unit"), decimal_mark }
     }
-}
-
-/// Parses the name of a lock whose leases expire by TTL.
-fn ttl_strategy_parser() -> impl TypedValueParser<Value = StrategyId> {
-    let rows = StrategyId::all().map(StrategyId::row).filter(|row| {
-        matches!(row.expected, Expected::ExactWithinTtl | Expected::OversellsOrSticks)
-    });
-    let renewed = StrategyId::all().map(StrategyId::row).filter(|row| row.renews_leases);
-    let renewed = renewed.map(|row| PossibleValue::new(row.name).hide(true));
-    let values = rows.map(|row| PossibleValue::new(row.name)).chain(renewed);
-    let ids = PossibleValuesParser::new(values).try_map(|name| name.parse::<StrategyId>());
-    ids.try_map(|id| if id.row().renews_leases { Err(RENEWAL_RULE) } else { Ok(id) })
 }
 
 fn work(text: &str) -> Result<Duration, String> {

@@ -4,8 +4,9 @@ use clap::Args;
 use tokio::time::Duration;
 
 use super::{
+    lock_flag::StrategyFilter,
     output::OutputArgs,
-    parsers::{policy, positive_duration, processes, random, seed, strategy, ttl, work_in_micros},
+    parsers::{policy, positive_duration, processes, random, seed, ttl, work_in_micros},
 };
 use locklab_locks::wait::RetryPolicy;
 use locklab_shop::{number, strategy::StrategyId};
@@ -22,7 +23,7 @@ const BUYERS_MAX: u32 = 200;
 #[derive(Debug, Clone, Args)]
 pub struct CompareArgs {
     /// Locking strategies to measure, separated by commas [default: all]
-    #[arg(long, value_delimiter = ',', value_parser = strategy(),
+    #[arg(long, value_delimiter = ',', value_parser = StrategyFilter::Any.parser(),
           default_values = StrategyId::names(), hide_default_value = true)]
     pub lock: Vec<StrategyId>,
 

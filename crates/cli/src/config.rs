@@ -20,7 +20,7 @@ use super::{
     tls::TlsArgs,
 };
 use locklab_locks::{clients::redis::Prefix, duration, name::Name};
-use locklab_shop::{number, strategy::server::Backend};
+use locklab_shop::{number, strategy::server::Backend, strategy_key::StrategyKey};
 
 /// The heading, in the help, of flags about the servers that Locklab uses.
 pub(super) const SERVERS: &str = "Backends";
@@ -94,6 +94,10 @@ pub struct Config {
     /// How `choose-ttl` reads the file of `--holds`.
     #[arg(skip)]
     pub holds_format: HoldsFormat,
+
+    /// The strategies that `--lock` names. The flags of a scenario hold only their bases.
+    #[arg(skip)]
+    pub(crate) named_strategies: Vec<StrategyKey>,
 
     /// The flags of `advise` that `AdviseArgs` lacks.
     #[arg(skip)]

@@ -50,6 +50,8 @@ pub use self::environment::{
 };
 pub use self::failover::{FailoverArgs, FailoverPart};
 pub use self::leader::LeaderArgs;
+#[doc(hidden)]
+pub use self::lock_flag::with_added_strategies;
 pub use self::man_pages::{CompletionsArgs, ManArgs};
 pub use self::nemesis::{FaultName, NemesisArgs};
 pub use self::output::OutputArgs;
@@ -118,14 +120,14 @@ impl Cli {
     /// # Errors
     /// Those of [`Self::read`].
     pub fn read_with(extra: &[clap::Command]) -> Result<(Self, ArgMatches), clap::Error> {
-        let mut command = Self::command_line_with(extra);
+        let command_line = || with_added_strategies(Self::command_line_with(extra));
+        let mut command = command_line();
         let mut matches = command.try_get_matches_from_mut(environment::arguments());
         let shadowed_env_flag =
             matches.as_ref().ok().and_then(|it| environment::shadowed_env_flag(&command, it));
         if let Some(flag) = shadowed_env_flag {
             // Reads it again, without that variable.
-            command =
-                Self::command_line_with(extra).mut_arg(flag, |flag| flag.env(None::<&'static str>));
+            command = command_line().mut_arg(flag, |flag| flag.env(None::<&'static str>));
             matches = command.try_get_matches_from_mut(environment::arguments());
         }
         let matches = matches.map_err(|error| {
@@ -138,6 +140,7 @@ impl Cli {
         let mut cli =
             Self::from_arg_matches(&matches).map_err(|error| error.format(&mut command))?;
         cli.config.clear_empty_values();
+        cli.config.read_strategies(&matches);
         cli.config.advise = AdviseOptions::from_matches(&matches);
         cli.config.holds_format = HoldsFormat::from_matches(&matches);
         if let Some(Command::Scenario(scenario)) = &mut cli.command {

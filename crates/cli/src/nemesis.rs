@@ -4,8 +4,9 @@ use clap::{Args, ValueEnum};
 use tokio::time::Duration;
 
 use super::{
+    lock_flag::StrategyFilter,
     output::OutputArgs,
-    parsers::{self, positive_duration, random, seed, strategy},
+    parsers::{self, positive_duration, random, seed},
 };
 use locklab_shop::{number, strategy::StrategyId};
 
@@ -35,7 +36,7 @@ pub struct NemesisArgs {
     pub rate: Option<u32>,
 
     /// Locking strategies to test, separated by commas [default: all]
-    #[arg(long, value_delimiter = ',', value_parser = strategy(),
+    #[arg(long, value_delimiter = ',', value_parser = StrategyFilter::Any.parser(),
           default_values = StrategyId::names(), hide_default_value = true)]
     pub lock: Vec<StrategyId>,
 

@@ -20,7 +20,6 @@ use locklab_locks::{
 use locklab_shop::{
     number,
     stock::{STOCK_MAX, whole_number},
-    strategy::StrategyId,
 };
 
 /// The maximum work duration. Scenarios wait for the work with a timeout.
@@ -115,11 +114,6 @@ pub(super) fn random() -> u64 {
 pub fn each_once<T: Copy + PartialEq>(named: &[T]) -> Vec<T> {
     let is_new = |(at, one): &(usize, &T)| !named[..*at].contains(one);
     named.iter().enumerate().filter(is_new).map(|(_, one)| *one).collect()
-}
-
-/// Parses the name of a strategy.
-pub(super) fn strategy() -> impl TypedValueParser<Value = StrategyId> {
-    PossibleValuesParser::new(StrategyId::names()).try_map(|name| name.parse::<StrategyId>())
 }
 
 /// Parses the name of a retry policy.

@@ -1,12 +1,9 @@
 //! The flags of `locklab pitfalls`.
 
-use clap::{
-    Parser, ValueEnum,
-    builder::{PossibleValuesParser, TypedValueParser},
-};
+use clap::{Parser, ValueEnum};
 use tokio::time::Duration;
 
-use super::{parsers::ttl, race::RunArgs};
+use super::{lock_flag::StrategyFilter, parsers::ttl, race::RunArgs};
 use locklab_shop::strategy::StrategyId;
 
 /// Show the two bugs of a lock made of SETNX, EXPIRE and DEL
@@ -23,7 +20,8 @@ pub struct PitfallsArgs {
     pub parts: Vec<Pitfall>,
 
     /// Redis locks to test, separated by commas. Locklab tests one lock at a time
-    #[arg(long, default_value = "naive,safe", value_delimiter = ',', value_parser = redis_lock())]
+    #[arg(long, default_value = "naive,safe", value_delimiter = ',',
+          value_parser = StrategyFilter::RedisLock.parser())]
     pub lock: Vec<StrategyId>,
 
     /// TTL of the first buyer's lock (default unit: ms)
@@ -53,9 +51,4 @@ pub enum Pitfall {
     MissingTtl,
     /// A late holder's DEL frees the next holder's lock.
     LateRelease,
-}
-
-fn redis_lock() -> impl TypedValueParser<Value = StrategyId> {
-    let names = StrategyId::all().filter(|id| PitfallsArgs::supports(*id)).map(|id| id.row().name);
-    PossibleValuesParser::new(names).try_map(|name| name.parse::<StrategyId>())
 }

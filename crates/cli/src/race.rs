@@ -2,19 +2,16 @@
 
 use std::path::PathBuf;
 
-use clap::{
-    Args, ValueEnum,
-    builder::{PossibleValuesParser, TypedValueParser},
-};
+use clap::{Args, ValueEnum};
 use strum::VariantArray;
 use tokio::time::Duration;
 
 use super::{
     config::Config,
+    lock_flag::StrategyFilter,
     output::OutputArgs,
     parsers::{
-        each_once, mistake, policy, processes, random, seed, strategy, ttl, units, work,
-        work_in_micros,
+        each_once, mistake, policy, processes, random, seed, ttl, units, work, work_in_micros,
     },
 };
 use locklab_locks::{mistake::Mistake, wait::RetryPolicy};
@@ -57,7 +54,8 @@ pub enum Expect {
 pub struct OversellArgs {
     /// Locking strategies to test, one at a time, separated by commas. The default uses no lock, so
     /// it oversells and exits with 1
-    #[arg(long, default_value = "none", value_delimiter = ',', value_parser = strategy(),
+    #[arg(long, default_value = "none", value_delimiter = ',',
+          value_parser = StrategyFilter::Any.parser(),
           conflicts_with = "all")]
     lock: Vec<StrategyId>,
 
@@ -154,18 +152,13 @@ pub struct DeadlockArgs {
     pub ttl: Duration,
 
     /// Locking strategies to test, separated by commas. Locklab tests one strategy at a time
-    #[arg(long, default_value = "safe", value_delimiter = ',', value_parser = cart_strategy())]
+    #[arg(long, default_value = "safe", value_delimiter = ',',
+          value_parser = StrategyFilter::SellsCarts.parser())]
     pub lock: Vec<StrategyId>,
 
     /// The flags for runs, seed and report.
     #[command(flatten)]
     pub run: RunArgs,
-}
-
-/// Parses the name of a strategy that sells several products at once, as a deadlock needs.
-fn cart_strategy() -> impl TypedValueParser<Value = StrategyId> {
-    let rows = StrategyId::all().map(StrategyId::row).filter(|row| row.sells_carts);
-    PossibleValuesParser::new(rows.map(|row| row.name)).try_map(|name| name.parse::<StrategyId>())
 }
 
 /// How the holder fails in `locklab crash`, and under which locks.
@@ -186,7 +179,8 @@ pub struct CrashArgs {
     pub work: Duration,
 
     /// Locking strategies to test, separated by commas. Locklab tests one strategy at a time
-    #[arg(long, default_value = "safe", value_delimiter = ',', value_parser = strategy())]
+    #[arg(long, default_value = "safe", value_delimiter = ',',
+          value_parser = StrategyFilter::Any.parser())]
     pub lock: Vec<StrategyId>,
 
     /// The flags for runs, seed and report.
@@ -219,7 +213,7 @@ pub struct RetryArgs {
     pub delay: Duration,
 
     /// Locking strategy to test
-    #[arg(long, default_value = "safe", value_parser = strategy())]
+    #[arg(long, default_value = "safe", value_parser = StrategyFilter::Any.parser())]
     pub lock: StrategyId,
 
     /// Retry policies to compare, separated by commas. By default, Locklab tests every policy
@@ -256,7 +250,7 @@ pub struct PauseArgs {
 
     /// Locking strategies to test, separated by commas. Locklab tests one strategy at a time
     #[arg(long, default_value = "safe,watchdog,fenced", value_delimiter = ',',
-          value_parser = strategy())]
+          value_parser = StrategyFilter::Any.parser())]
     pub lock: Vec<StrategyId>,
 
     /// The flags for runs, seed and report.

@@ -88,7 +88,7 @@ impl Harness {
     /// # Errors
     /// [`ScenarioError::NotMeasured`]: the strategy cannot be used. Includes the cause and the fix.
     pub fn need(&self, lock: StrategyKey) -> Result<(), ScenarioError> {
-        let reason = self.lab.backends().unavailable_reason(lock.row());
+        let reason = self.lab.shop().unavailable_reason(lock, self.lab.backends());
         reason.map_or(Ok(()), |reason| Err(ScenarioError::NotMeasured(reason)))
     }
 

@@ -13,7 +13,7 @@ use locklab_report::{
     Part, Report, Run, RunEntry, Timeline,
     timeline::{Lane, Mark},
 };
-use locklab_shop::{product::Product, strategy::StrategyId, strategy_key::StrategyKey};
+use locklab_shop::{product::Product, strategy::Expected, strategy_key::StrategyKey};
 
 const RECORDS: u32 = 100;
 const RETRY_DELAY: Duration = Duration::from_millis(10);
@@ -95,7 +95,7 @@ async fn run_part(
 
 impl Trial<'_> {
     fn expects_bug(self) -> bool {
-        self.lock == StrategyId::Naive
+        self.lock.row().expected == Expected::OversellsOrSticks
     }
 
     /// Asks Redis who holds the lock, and for how long.

@@ -91,7 +91,7 @@ impl Lab {
     }
 
     /// Like [`Self::open`], but `strategy` uses a lock of your own. Metrics and histories still have
-    /// the strategy's name.
+    /// the strategy's name. To give the lock its own, use [`locklab_shop::registry::register`].
     ///
     /// # Errors
     /// Those of [`Self::open`].
@@ -152,7 +152,8 @@ impl Lab {
             for (_, server) in &embedded {
                 background.push(spawn(watch(Arc::clone(server))));
             }
-            let availability = Availability::new(Arc::clone(&backends), exporter.registry());
+            let availability =
+                Availability::new(Arc::clone(&shop), Arc::clone(&backends), exporter.registry());
             background.push(spawn(availability.refresh_loop()));
             for store in Store::VARIANTS.iter().filter(|store| shop.stock(**store).is_ok()) {
                 let backends = Arc::clone(&backends);

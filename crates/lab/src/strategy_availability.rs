@@ -9,6 +9,7 @@ use locklab_locks::metrics::Registry;
 use locklab_shop::{
     backends::Backends,
     metrics::definitions as def,
+    shop::Shop,
     strategy_key::{StrategyKey, StrategyMap},
 };
 
@@ -23,6 +24,7 @@ type Changed = BTreeMap<String, Vec<&'static str>>;
 
 /// Publishes which strategies are available.
 pub(super) struct Availability {
+    shop: Arc<Shop>,
     backends: Arc<Backends>,
     gauges: StrategyMap<Gauge>,
     /// The reasons that were last published.
@@ -32,14 +34,14 @@ pub(super) struct Availability {
 impl Availability {
     /// Publishes the initial status. Strategies whose backends are not configured are not logged as
     /// unavailable, because that is expected.
-    pub(super) fn new(backends: Arc<Backends>, registry: &Registry) -> Self {
+    pub(super) fn new(shop: Arc<Shop>, backends: Arc<Backends>, registry: &Registry) -> Self {
         let gauge =
             |id: StrategyKey| def::STRATEGY_AVAILABLE.gauge(registry, &[("lock", id.row().name)]);
         let gauges = StrategyMap::from_fn(gauge);
-        let now = reasons(&backends);
+        let now = reasons(&shop, &backends);
         let is_configured = |id: StrategyKey| backends.has(id.row());
         let reported = StrategyMap::from_fn(|id| now[id].clone().filter(|_| !is_configured(id)));
-        let mut availability = Self { backends, gauges, reported };
+        let mut availability = Self { shop, backends, gauges, reported };
         availability.update(now);
         availability
     }
@@ -52,7 +54,7 @@ impl Availability {
         let mut interval = time::interval(INTERVAL);
         loop {
             interval.tick().await;
-            self.update(reasons(&self.backends));
+            self.update(reasons(&self.shop, &self.backends));
         }
     }
 
@@ -83,6 +85,6 @@ impl Availability {
     }
 }
 
-fn reasons(backends: &Backends) -> Reasons {
-    StrategyMap::from_fn(|id: StrategyKey| backends.unavailable_reason(id.row()))
+fn reasons(shop: &Shop, backends: &Backends) -> Reasons {
+    StrategyMap::from_fn(|strategy| shop.unavailable_reason(strategy, backends))
 }

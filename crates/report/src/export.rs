@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::{Host, Report, Run};
+use super::{Host, Report, Run, race_run::ExportedRun};
 use locklab_shop::backends::version::ServerVersion;
 
 /// One run in the export format, with its provenance.
@@ -10,7 +10,7 @@ use locklab_shop::backends::version::ServerVersion;
 pub struct Export<'a> {
     scenario: &'static str,
     #[serde(flatten)]
-    run: &'a Run,
+    run: ExportedRun<'a>,
     timestamp: &'a str,
     version: &'static str,
     commit: &'static str,
@@ -25,7 +25,7 @@ impl Report {
     pub fn export<'a>(&'a self, run: &'a Run) -> Export<'a> {
         Export {
             scenario: self.scenario,
-            run,
+            run: ExportedRun(run),
             timestamp: &self.timestamp,
             version: self.version,
             commit: self.commit,

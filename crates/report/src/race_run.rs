@@ -1,10 +1,10 @@
 //! The data of one run of a race, as it is exported.
 
-use serde::{Serialize, Serializer};
+use serde::{Serialize, Serializer, ser::Error};
 use serde_json::Value;
 
 use super::purchase_record::RunEntry;
-use locklab_shop::{outcome::Outcome, stock::ledger::Tally};
+use locklab_shop::{outcome::Outcome, stock::ledger::Tally, strategy_key::StrategyKey};
 
 /// A run: what happened in a race, and to each purchase.
 #[derive(Debug, Serialize)]
@@ -109,6 +109,24 @@ pub fn numbers(tally: &Tally, ok: bool) -> String {
     format!("{sold} {units} sold from a stock of {initial}. {harm}. The {found}")
 }
 
+/// Serializes a run. The entries of an added strategy hold its base, so this puts its name there.
+#[derive(Debug)]
+pub(crate) struct ExportedRun<'a>(pub &'a Run);
+
+impl Serialize for ExportedRun<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let Self(run) = self;
+        if !run.strategy.parse().is_ok_and(StrategyKey::is_added) {
+            return run.serialize(serializer);
+        }
+        let mut json = serde_json::to_value(run).map_err(S::Error::custom)?;
+        for entry in json["entries"].as_array_mut().into_iter().flatten() {
+            entry["lock"] = run.strategy.into();
+        }
+        json.serialize(serializer)
+    }
+}
+
 /// Writes all runs as `runs`. A single run also has its fields at the top level, for programs that
 /// expect one run per file.
 impl Serialize for Runs {
@@ -116,11 +134,12 @@ impl Serialize for Runs {
         #[derive(Serialize)]
         struct Members<'a> {
             #[serde(flatten)]
-            single: Option<&'a Run>,
-            #[serde(skip_serializing_if = "<[Run]>::is_empty")]
-            runs: &'a [Run],
+            single: Option<&'a ExportedRun<'a>>,
+            #[serde(skip_serializing_if = "<[_]>::is_empty")]
+            runs: &'a [ExportedRun<'a>],
         }
-        let single = if let [single] = &self.0[..] { Some(single) } else { None };
-        Members { single, runs: &self.0 }.serialize(serializer)
+        let runs = Vec::from_iter(self.0.iter().map(ExportedRun));
+        let single = if let [single] = &runs[..] { Some(single) } else { None };
+        Members { single, runs: &runs }.serialize(serializer)
     }
 }

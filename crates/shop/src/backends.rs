@@ -13,7 +13,7 @@ use utoipa::ToSchema;
 use crate::{
     product::Item,
     strategy::{
-        Family, Strategy, StrategyId,
+        Expected, Family, Strategy, StrategyId,
         server::{Backend, Store},
     },
 };
@@ -265,7 +265,9 @@ impl Backends {
         if lock_backend != store {
             // `layered` can be used without the Redis that grants its lock, because the database
             // also guards the stock.
-            return (store == Backend::Redis).then(|| reason_for(lock_backend)).flatten();
+            return (strategy.expected != Expected::ExactInLayers)
+                .then(|| reason_for(lock_backend))
+                .flatten();
         }
         // Locks of a database are held by sessions of another pool, which may be in another state.
         self.status_from(lock_backend, self.sessions(strategy)?.health()).reason

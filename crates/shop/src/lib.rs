@@ -14,6 +14,7 @@ pub use locklab_parsers::number;
 pub mod order;
 pub mod outcome;
 pub mod product;
+pub mod registry;
 pub mod run_id;
 pub mod shop;
 pub mod stock;

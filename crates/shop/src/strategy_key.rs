@@ -11,6 +11,7 @@ use std::{
     fmt,
     ops::{Index, IndexMut},
     str::FromStr,
+    sync::OnceLock,
 };
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error};
@@ -22,6 +23,25 @@ use crate::strategy::{
     table::STRATEGIES,
 };
 
+/// A strategy that [`StrategyId`] has no variant for.
+pub(crate) struct AddedStrategy {
+    pub row: Strategy,
+    pub details: Details,
+    pub is_custom: bool,
+}
+
+/// Fixed at first use, so that every map has a value for every key.
+static ADDED: OnceLock<Vec<AddedStrategy>> = OnceLock::new();
+
+/// Gives each of these strategies a key. Returns false if the set of keys is already fixed.
+pub(crate) fn set_added(strategies: Vec<AddedStrategy>) -> bool {
+    ADDED.set(strategies).is_ok()
+}
+
+fn added() -> &'static [AddedStrategy] {
+    ADDED.get_or_init(Vec::new)
+}
+
 /// A strategy of this process. It is serialized as its name.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub struct StrategyKey(u8);
@@ -29,7 +49,7 @@ pub struct StrategyKey(u8);
 impl StrategyKey {
     /// All strategies, in display order.
     pub fn all() -> impl Iterator<Item = Self> + Clone {
-        (0..STRATEGIES.len()).map(|index| Self(index as u8))
+        (0..STRATEGIES.len() + added().len()).map(|index| Self(index as u8))
     }
 
     /// The rows of all strategies, in display order.
@@ -40,12 +60,29 @@ impl StrategyKey {
     #[inline]
     #[must_use]
     pub fn row(self) -> &'static Strategy {
-        &STRATEGIES[self.index()]
+        self.added().map_or_else(|| &STRATEGIES[self.index()], |it| &it.row)
     }
 
     #[must_use]
     pub fn details(self) -> Details {
-        details::of(self.base())
+        self.added().map_or_else(|| details::of(self.base()), |it| it.details)
+    }
+
+    /// Whether it has no id of its own. Such a strategy is never part of a default selection.
+    #[must_use]
+    pub fn is_added(self) -> bool {
+        self.added().is_some()
+    }
+
+    /// Whether the user has defined it, so that Locklab has neither tested nor benchmarked it.
+    #[must_use]
+    pub fn is_custom(self) -> bool {
+        self.added().is_some_and(|it| it.is_custom)
+    }
+
+    #[inline]
+    fn added(self) -> Option<&'static AddedStrategy> {
+        self.index().checked_sub(STRATEGIES.len()).map(|index| &added()[index])
     }
 
     /// The id that stands for this strategy in released types. It has the same store and family.
@@ -75,6 +112,7 @@ impl From<StrategyId> for StrategyKey {
     }
 }
 
+/// An added strategy equals no id, not even that of its base.
 impl PartialEq<StrategyId> for StrategyKey {
     fn eq(&self, id: &StrategyId) -> bool {
         *self == Self::from(*id)

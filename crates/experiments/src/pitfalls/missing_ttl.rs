@@ -63,7 +63,11 @@ pub(super) async fn run(trial: Trial<'_>, part: &mut Part) -> Result<(), Scenari
         let claim = "EXPIRE is never sent, so the lock blocks every later buyer";
         part.check(claim, observed, is_stuck && is_blocked);
     } else {
-        let claim = "the lock is created with its TTL, so the next buyer is served";
+        // A custom acquire may have several commands, and the kill came after all of them.
+        let claim = match lock.is_custom() && step == Step::AfterAcquire {
+            true => "the lock has a TTL after a complete acquire, so the next buyer is served",
+            false => "the lock is created with its TTL, so the next buyer is served",
+        };
         part.check(
             claim,
             observed,

@@ -9,15 +9,20 @@ use crate::{
         Dependencies, LockFreeStrategy, atomic::Atomic, optimistic::Optimistic, queue::Queue,
         rows::Rows,
     },
+    product::Product,
+    registry::{self, Constructor},
     stock::sql::ReadMode,
-    strategy::{Family, StrategyId, server::Backend},
+    strategy::{
+        Family, StrategyId,
+        server::{Backend, Store},
+    },
     strategy_key::StrategyKey,
 };
 use locklab_locks::{
     lease::{manager::LockManager, metrics::LeaseMetrics},
     lock::{
         Lock, constructors, mutex::ProcessMutex, none::NoLock, prefixed::Prefixed,
-        redlock::RedlockLock,
+        redlock::RedlockLock, safe::lock_key,
     },
     metrics::{NOWHERE, Registry},
 };
@@ -40,6 +45,17 @@ impl Shop {
         self.strategies[strategy] = StrategyImpl::Lock(manager);
         self
     }
+
+    /// Like [`Backends::unavailable_reason`], but also knows if the strategy could not be built.
+    /// Internal to Locklab.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn unavailable_reason(&self, strategy: StrategyKey, backends: &Backends) -> Option<String> {
+        backends.unavailable_reason(strategy.row()).or_else(|| match &self.strategies[strategy] {
+            StrategyImpl::Absent(reason) => Some(reason.clone()),
+            StrategyImpl::Lock(_) | StrategyImpl::LockFree(_) => None,
+        })
+    }
 }
 
 impl Dependencies<'_> {
@@ -47,7 +63,40 @@ impl Dependencies<'_> {
     #[doc(hidden)]
     #[must_use]
     pub fn build(&self, strategy: StrategyKey) -> StrategyImpl {
-        self.connect(strategy.base())
+        match registry::constructor(strategy) {
+            None => self.connect(strategy.base()),
+            Some(constructor) => {
+                self.build_added(strategy, constructor).unwrap_or_else(StrategyImpl::Absent)
+            }
+        }
+    }
+
+    fn build_added(
+        &self,
+        strategy: StrategyKey,
+        constructor: Constructor,
+    ) -> Result<StrategyImpl, String> {
+        let Self { backends, .. } = *self;
+        let row = strategy.row();
+        if !backends.has(row) {
+            return Err(backends.unavailable_reason(row).unwrap_or_default());
+        }
+        let lock = match constructor {
+            Constructor::Lock(build) => build(backends)?,
+            Constructor::LockFree(build) => return build(backends).map(StrategyImpl::LockFree),
+        };
+        let product = Product::default();
+        let key = lock.holders().map(|holders| holders.called(&product));
+        if row.store != Store::Redis
+            && key == Some(lock_key(&backends.redis, product.as_str()).to_string())
+        {
+            return Err(format!(
+                "this lock has the key of a product in Redis, so a reset in one store would free \
+                 the lock of the other. Return \"{}/{{name}}\" from `KeyLockVariant::called`",
+                row.store.name()
+            ));
+        }
+        Ok(StrategyImpl::Lock(self.lock_manager(strategy, lock, self.lease_metrics(strategy))))
     }
 
     /// Builds a strategy. If its server is not configured, the result says so.
@@ -56,9 +105,11 @@ impl Dependencies<'_> {
         let Backends { redis, redlock, etcd, zookeeper, postgres, mysql, .. } = self.backends;
         let redis = || Arc::clone(redis);
         let shared = |lock| Prefixed::of(lock, self.backends.lock_prefix.as_ref());
-        let metrics = (id.row().family == Family::Lock).then(|| self.lease_metrics(id));
+        let metrics = (id.row().family == Family::Lock).then(|| self.lease_metrics(id.into()));
         let lock = |lock| match &metrics {
-            Some(metrics) => StrategyImpl::Lock(self.lock_manager(id, lock, Arc::clone(metrics))),
+            Some(metrics) => {
+                StrategyImpl::Lock(self.lock_manager(id.into(), lock, Arc::clone(metrics)))
+            }
             None => StrategyImpl::Absent(format!("{} is listed as lock-free", id.row().name)),
         };
         match id {
@@ -108,7 +159,8 @@ impl Dependencies<'_> {
     #[must_use]
     pub fn renewed_fenced(&self) -> Arc<LockManager> {
         let lock = constructors::fenced(Arc::clone(&self.backends.redis), true);
-        self.lock_manager(StrategyId::Fenced, lock, self.lease_metrics(StrategyId::Fenced))
+        let strategy = StrategyId::Fenced.into();
+        self.lock_manager(strategy, lock, self.lease_metrics(strategy))
     }
 
     /// The registry for the series of a strategy. A strategy without a server here gets one that
@@ -122,18 +174,18 @@ impl Dependencies<'_> {
         if self.backends.has(strategy.row()) { self.registry } else { &**NOWHERE }
     }
 
-    fn lease_metrics(&self, id: StrategyId) -> Arc<LeaseMetrics> {
-        Arc::new(LeaseMetrics::new(self.registry_of(id), id.row().name))
+    fn lease_metrics(&self, strategy: StrategyKey) -> Arc<LeaseMetrics> {
+        Arc::new(LeaseMetrics::new(self.registry_for(strategy), strategy.row().name))
     }
 
     fn lock_manager(
         &self,
-        id: StrategyId,
+        strategy: StrategyKey,
         lock: Arc<dyn Lock>,
         metrics: Arc<LeaseMetrics>,
     ) -> Arc<LockManager> {
         let manager = LockManager::new(lock, self.releases.clone(), metrics);
-        Arc::new(match id.row().backend {
+        Arc::new(match strategy.row().backend {
             // The key prefix separates the shops of one Redis. For the others, see `lock_scope`.
             Backend::Redis | Backend::Redlock | Backend::Etcd | Backend::ZooKeeper => manager,
             // The server adds the database or schema that holds the stock.

@@ -115,6 +115,16 @@ pub struct LookupFailure {
     pub reason: String,
 }
 
+impl LookupFailure {
+    /// Whether it only adds the names of added strategies to an earlier failure of their backend.
+    fn repeats(&self, earlier: &[Self]) -> bool {
+        let has_failed = |backend| {
+            earlier.iter().flat_map(|it| &it.strategies).any(|it| it.row().backend == backend)
+        };
+        self.strategies.iter().all(|it| it.is_added() && has_failed(it.row().backend))
+    }
+}
+
 impl LockListing {
     fn with_bases(&self) -> LockSnapshot {
         let unseen = |it: &LookupFailure| Unseen {
@@ -232,7 +242,8 @@ impl Shop {
             (held, unseen)
         });
         let snapshots = join_all(snapshots).await;
-        for (held, unseen) in snapshots {
+        for (held, mut unseen) in snapshots {
+            unseen.retain(|failure| !failure.repeats(&locks.unseen));
             locks.held.extend(held);
             locks.unseen.extend(unseen);
         }
@@ -257,6 +268,14 @@ impl Shop {
 }
 
 impl LockGroup<'_> {
+    /// The strategies to list for this lock. Released clients know no added strategy, so one is listed
+    /// only if it holds the lock, or if no other strategy uses the lock.
+    fn listed(&self, holder: Option<StrategyKey>) -> Vec<StrategyKey> {
+        let has_released = self.strategies.iter().any(|it| !it.is_added());
+        let is_listed = |it: &StrategyKey| !has_released || !it.is_added() || Some(*it) == holder;
+        self.strategies.iter().copied().filter(is_listed).collect()
+    }
+
     /// Returns who holds the locks of these products, and of which of them that is not known.
     async fn snapshot(
         &self,
@@ -293,7 +312,7 @@ impl LockGroup<'_> {
                 let names: Vec<&str> = of.iter().map(Product::as_str).collect();
                 reason = format!("{reason} (only for {})", names.join(", "));
             }
-            LookupFailure { strategies: self.strategies.clone(), reason }
+            LookupFailure { strategies: self.listed(None), reason }
         });
         (held, unseen.collect())
     }
@@ -316,6 +335,7 @@ impl LockGroup<'_> {
                     buyer.products.iter().find(|it| products.contains(it))?.clone();
                 listed.lock.kind =
                     if buyer.is_left { HolderKind::LeftBehind } else { HolderKind::Order };
+                listed.strategies = self.listed(Some(buyer.strategy));
                 Some(listed)
             }));
         }
@@ -374,7 +394,7 @@ impl LockGroup<'_> {
         };
         let waiting =
             self.strategies.iter().map(|id| shop.metrics.presence.at_under(*id, product).0).sum();
-        let strategies = self.strategies.clone();
+        let strategies = self.listed(strategy);
         let lock = HeldLock {
             product: product.clone(),
             strategies: bases(&strategies),

@@ -5,6 +5,7 @@
 
 use super::StrategyId;
 
+#[derive(Clone, Copy)]
 #[non_exhaustive]
 pub struct Details {
     /// The caption of its card in a race, for a reader who does not know its name.
@@ -27,15 +28,17 @@ pub struct Details {
 /// A command and its purpose. `<names>` stand for values, and trailing arguments may be omitted.
 pub type Command = (&'static str, &'static str);
 
-const SET: Command = ("SET lock:item <token> NX PX <ttl>", "acquire the lock, if it is free");
-const READ: Command = ("GET inventory:item", "read the stock, then do the work");
-const WRITE: Command = ("EVALSHA <write>", "write the stock that was read, minus 1");
-const RELEASE: Command = ("EVALSHA <release>", "DEL the lock, if it is still ours");
-const FENCE: Command = ("EVALSHA <fence>", "tell Redis to reject older tokens");
-const FENCED_WRITE: Command = ("EVALSHA <write>", "write, unless Redis has seen a newer token");
-const SELECT: Command = ("SELECT stock …", "read the stock, then do the work");
+pub(crate) const SET: Command =
+    ("SET lock:item <token> NX PX <ttl>", "acquire the lock, if it is free");
+pub(crate) const READ: Command = ("GET inventory:item", "read the stock, then do the work");
+pub(crate) const WRITE: Command = ("EVALSHA <write>", "write the stock that was read, minus 1");
+pub(crate) const RELEASE: Command = ("EVALSHA <release>", "DEL the lock, if it is still ours");
+pub(crate) const FENCE: Command = ("EVALSHA <fence>", "tell Redis to reject older tokens");
+pub(crate) const FENCED_WRITE: Command =
+    ("EVALSHA <write>", "write, unless Redis has seen a newer token");
+pub(crate) const SELECT: Command = ("SELECT stock …", "read the stock, then do the work");
 const LOCK_ROW: Command = ("SELECT … FOR UPDATE", "lock and read the row, then do the work");
-const UPDATE: Command = ("UPDATE … SET stock = …", "write the new stock");
+pub(crate) const UPDATE: Command = ("UPDATE … SET stock = …", "write the new stock");
 const BEGIN: Command = ("BEGIN", "start a transaction");
 const COMMIT: Command = ("COMMIT", "release the row lock");
 const VERSIONED: &[Command] = &[

@@ -25,11 +25,13 @@ pub fn of(strategy: StrategyKey) -> Protocol {
 impl Protocol {
     pub fn draw(&self) -> Markup {
         html! {
-            div.commands {
-                h3 { "Main commands of one purchase" }
-                dl {
-                    @for (command, purpose) in self.commands {
-                        dt { code { (command) } } dd { (purpose) }
+            @if !self.commands.is_empty() {
+                div.commands {
+                    h3 { "Main commands of one purchase" }
+                    dl {
+                        @for (command, purpose) in self.commands {
+                            dt { code { (command) } } dd { (purpose) }
+                        }
                     }
                 }
             }

@@ -40,8 +40,10 @@ use locklab_shop::{
 /// Every strategy.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct StrategiesReply {
-    /// The strategies, in display order.
+    /// The standard strategies, in display order. This list never changes.
     strategies: Vec<StrategyReply>,
+    /// The added strategies, including your own. You select them in the same way.
+    added: Vec<StrategyReply>,
 }
 
 /// A strategy's description and current availability.
@@ -53,7 +55,7 @@ pub struct StrategyReply {
     summary: &'static str,
     /// The kind of data store in which the strategy keeps the stock.
     store: Store,
-    /// The strategy's guarantee, which the test suite verifies.
+    /// The strategy's guarantee. The test suite verifies it, unless the strategy is your own.
     expected: String,
     /// Whether the strategy is currently available.
     available: bool,
@@ -63,6 +65,8 @@ pub struct StrategyReply {
     sells_carts: bool,
     /// Whether the strategy supports the `extensions` parameter.
     extends_leases: bool,
+    /// Whether a lease is renewed while its holder works.
+    renews_leases: bool,
     /// The steps of a purchase, in order.
     steps: &'static [Step],
     /// The values of `mistake=` that apply to the strategy.
@@ -83,11 +87,12 @@ pub struct StrategyReply {
 )]
 pub async fn strategies(State(app): State<Arc<App>>, headers: HeaderMap) -> Response {
     if wants_html(&headers) {
-        return ui::strategies::page(&app.backends, app.admin_token.is_some()).into_response();
+        return ui::strategies::page(&app.shop, &app.backends, app.admin_token.is_some())
+            .into_response();
     }
-    let strategies = StrategyKey::all().map(|id| {
-        let row = id.row();
-        let reason = app.backends.unavailable_reason(row);
+    let describe = |strategy: StrategyKey| {
+        let row = strategy.row();
+        let reason = app.shop.unavailable_reason(strategy, &app.backends);
         StrategyReply {
             name: row.name,
             summary: row.summary,
@@ -97,11 +102,14 @@ pub async fn strategies(State(app): State<Arc<App>>, headers: HeaderMap) -> Resp
             reason,
             sells_carts: row.sells_carts,
             extends_leases: row.extends_leases,
+            renews_leases: row.renews_leases,
             steps: row.steps,
             mistakes: row.mistakes().collect(),
         }
-    });
-    Json(StrategiesReply { strategies: strategies.collect() }).into_response()
+    };
+    let strategies = StrategyKey::all().filter(|it| !it.is_added()).map(describe).collect();
+    let added = StrategyKey::all().filter(|it| it.is_added()).map(describe).collect();
+    Json(StrategiesReply { strategies, added }).into_response()
 }
 
 /// The result of a liveness or readiness probe.

@@ -7,6 +7,7 @@ use crate::http::ui::{self, Page, docs};
 use locklab_report::html::prose;
 use locklab_shop::{
     backends::Backends,
+    shop::Shop,
     strategy::{Expected, Family, Strategy, StrategyId},
     strategy_key::StrategyKey,
 };
@@ -71,7 +72,7 @@ fn group(row: &Strategy) -> &'static str {
 }
 
 /// Renders the page. `requires_token` is whether starting a race requires the admin token.
-pub fn page(backends: &Backends, requires_token: bool) -> Page {
+pub fn page(shop: &Shop, backends: &Backends, requires_token: bool) -> Page {
     let main = html! {
         p.lead {
             "A strategy is a way to prevent overselling. Each request names its strategy, as in "
@@ -99,7 +100,8 @@ pub fn page(backends: &Backends, requires_token: bool) -> Page {
                     @for cost in COSTS { span.number { (cost) } }
                 }
                 @for strategy in StrategyKey::all().filter(|it| group(it.row()) == name) {
-                    (entry(strategy, backends, requires_token))
+                    @let unavailable = shop.unavailable_reason(strategy, backends);
+                    (entry(strategy, unavailable.as_deref(), requires_token))
                 }
             }
         }
@@ -112,7 +114,7 @@ const COSTS: [&str; 3] = ["Hot key", "Uncontended", "p50 latency"];
 /// The values for [`COSTS`]. `None` if the strategy is not benchmarked.
 fn costs(row: &Strategy) -> Option<[String; 3]> {
     let docs::Measured { hot_key_throughput, uncontended_throughput, p50_ms, .. } =
-        docs::measured(row.name)?;
+        docs::measured(row.name).filter(|_| !row.key().is_custom())?;
     Some([
         format!("{hot_key_throughput}/s"),
         format!("{uncontended_throughput}/s"),
@@ -162,16 +164,18 @@ fn card(ShortlistEntry { id, title, use_if, risk, also }: &ShortlistEntry) -> Ma
     }
 }
 
-fn entry(strategy: StrategyKey, backends: &Backends, requires_token: bool) -> Markup {
+fn entry(strategy: StrategyKey, unavailable: Option<&str>, requires_token: bool) -> Markup {
     let row = strategy.row();
-    let unavailable = backends.unavailable_reason(row);
     let (class, guarantee) = guarantee(row.expected);
     let costs = costs(row).unwrap_or_else(|| COSTS.map(|_| "–".to_owned()));
     html! {
         details {
             summary.columns {
                 span { (ui::strategy_name(row.name)) " " small { (strategy.details().mechanism) } }
-                span { span.pill.(class) { (guarantee) } }
+                span {
+                    span.pill.(class) { (guarantee) }
+                    @if strategy.is_custom() { " " small { "declared" } }
+                }
                 span.store { span.unseen { "Data store: " } (row.store.name()) }
                 @for (name, cost) in COSTS.iter().zip(&costs) {
                     span.number { span.unseen { (name) ": " } (cost) }
@@ -180,7 +184,11 @@ fn entry(strategy: StrategyKey, backends: &Backends, requires_token: bool) -> Ma
             // The id is inside, so that a link to it opens the entry.
             div.about #(row.name) {
                 dl {
-                    dt { "Guarantee" } dd { (prose(row.expected.description())) }
+                    dt { "Guarantee" }
+                    dd {
+                        @if strategy.is_custom() { "As declared in your definition: " }
+                        (prose(row.expected.description()))
+                    }
                     dt { "Protocol" } dd { (prose(row.summary)) }
                     dt { "Failure modes" } dd { (prose(row.fails)) }
                     @if row.has_lock() {
@@ -193,7 +201,7 @@ fn entry(strategy: StrategyKey, backends: &Backends, requires_token: bool) -> Ma
                         }
                     }
                     dt { "Data store" } dd { code { (row.store.name()) } }
-                    @if let Some(reason) = &unavailable {
+                    @if let Some(reason) = unavailable {
                         dt { "Not available" } dd.away { (ui::flags(reason)) }
                     }
                 }

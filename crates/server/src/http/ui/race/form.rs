@@ -164,7 +164,8 @@ impl Form<'_> {
         let locks = given.iter().filter(|(name, _)| name == "lock");
         let given: Vec<&str> = locks.map(|(_, lock)| lock.as_str()).collect();
         let chosen = if given.is_empty() { lesson.about().locks } else { &given };
-        let is_available = |row: &&Strategy| app.backends.unavailable_reason(row).is_none();
+        let is_available =
+            |row: &&Strategy| app.shop.unavailable_reason(row.key(), &app.backends).is_none();
         let unavailable: Vec<&Strategy> =
             suitable(*lesson).filter(|row| !is_available(row)).collect();
         html! {
