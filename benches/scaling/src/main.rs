@@ -36,6 +36,7 @@ use self::{measured::Measured, servers::Testbed};
 
 #[tokio::main(flavor = "current_thread")]
 async fn main() -> Result<ExitCode, Cause> {
+    locklab_shop::registry::register([])?;
     let arguments: Vec<String> = env::args().skip(1).collect();
     let arguments: Vec<&str> = arguments.iter().map(String::as_str).collect();
     match arguments[..] {

@@ -3,7 +3,7 @@
 use std::env;
 
 use locklab_locks::error::Cause;
-use locklab_shop::strategy::{Strategy, table::STRATEGIES};
+use locklab_shop::{strategy::Strategy, strategy_key::StrategyKey};
 
 pub fn text(name: &str) -> Option<String> {
     env::var(name).ok().filter(|value| !value.is_empty())
@@ -28,6 +28,6 @@ pub fn strategies(is_default: fn(&Strategy) -> bool) -> Result<Vec<&'static Stra
         Some(names) => names.split_whitespace().any(|name| name == row.name),
         None => is_default(row),
     };
-    let selected: Vec<&Strategy> = STRATEGIES.iter().filter(is_selected).collect();
+    let selected: Vec<&Strategy> = StrategyKey::rows().filter(is_selected).collect();
     if selected.is_empty() { Err("STRATEGIES names no strategy".into()) } else { Ok(selected) }
 }

@@ -1,9 +1,11 @@
 //! Adds strategies to the lab: your own, and those of Locklab that [`StrategyId`] cannot name.
 
+mod bundled;
 mod definition;
 
 use std::{fmt, sync::OnceLock};
 
+use self::bundled::BUNDLED;
 pub(crate) use self::definition::Constructor;
 pub use self::definition::Definition;
 use crate::{
@@ -11,14 +13,11 @@ use crate::{
     strategy_key::{self, AddedStrategy, StrategyKey},
 };
 
-/// Locklab's added strategies, in display order.
-const BUNDLED: &[fn() -> Definition] = &[];
-
 /// The maximum number of your own strategies. Each is a label value of many metrics.
 const CUSTOM_MAX: usize = 16;
 
 /// The colours of strategies that specify none.
-const COLOURS: [&str; 4] = ["#00929f", "#9a6a8f", "#b5651d", "#64748b"];
+const COLOURS: [&str; 4] = ["#b5651d", "#64748b", "#8f6bb3", "#5c8a72"];
 
 static REGISTERED: OnceLock<Vec<Definition>> = OnceLock::new();
 
@@ -121,6 +120,13 @@ mod tests {
             let error = with_bundled(custom).err().expect(cause);
             assert!(error.contains(cause), "{error}");
         }
+    }
+
+    #[test]
+    fn a_custom_strategy_replaces_the_bundled_one_of_its_name() {
+        let all = with_bundled(vec![lock("safe-mysql", StrategyId::Safe)]).unwrap();
+        let named = all.iter().filter(|it| it.row.name == "safe-mysql");
+        assert_eq!(Vec::from_iter(named.map(|it| it.is_custom)), [true]);
     }
 
     #[test]

@@ -54,8 +54,7 @@ pub enum FaultAction {
 pub const COVERAGE_FAULTS: [FaultName; 2] = [FaultName::LocklabStop, FaultName::RedisReplies];
 /// The guarantees that are void if a write can arrive after its lease has expired.
 pub const LEASE_BASED: &[Expected] = &[Expected::ExactWithinTtl, Expected::ExactWhileRenewed];
-/// The guarantees that are void if a write can arrive after the session with its lock has ended.
-const CONNECTION_BASED: &[Expected] = &[Expected::ExactWhileConnected];
+/// Those, and the one that is void if a write can outlive the session with its lock.
 const LEASE_OR_CONNECTION_BASED: &[Expected] =
     &[Expected::ExactWithinTtl, Expected::ExactWhileRenewed, Expected::ExactWhileConnected];
 
@@ -71,9 +70,9 @@ impl FaultEffect {
         };
         let redis = |action| effect(Some(Backend::Redis), action);
         let late = |action| Self { voided_guarantees: LEASE_BASED, ..redis(action) };
-        // During each of these, a write can outlive the session with its lock.
+        // During each of these, a write can outlive its lease, or the session with its lock.
         let database = |server, action| Self {
-            voided_guarantees: CONNECTION_BASED,
+            voided_guarantees: LEASE_OR_CONNECTION_BASED,
             ..effect(Some(server), action)
         };
         match name {
@@ -161,7 +160,10 @@ impl FaultEffect {
 
     /// Whether a strategy still guarantees no oversell during this fault.
     pub fn preserves_guarantee(&self, strategy: &Strategy) -> bool {
-        let is_void = may_stick(strategy) || self.voided_guarantees.contains(&strategy.expected);
+        let loses_only_the_lock = self.loses_data && !self.loses_ledger(strategy);
+        let is_void = may_stick(strategy)
+            || loses_only_the_lock && LEASE_BASED.contains(&strategy.expected)
+            || self.voided_guarantees.contains(&strategy.expected);
         !(self.rewinds_ledger(strategy) || self.hits(strategy) && is_void)
     }
 
@@ -221,7 +223,7 @@ pub fn draw(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use locklab_shop::strategy::StrategyId;
+    use locklab_shop::strategy::{StrategyId, server::Store};
 
     #[test]
     fn a_seed_gives_the_same_faults_in_the_same_order() {
@@ -263,5 +265,13 @@ mod tests {
         let failover = FaultEffect::of(FaultName::RedisFailover);
         assert!(!failover.preserves_guarantee(StrategyId::Atomic.row()));
         assert!(failover.preserves_guarantee(StrategyId::Layered.row()), "its stock is elsewhere");
+    }
+
+    #[test]
+    fn a_redis_lock_around_a_row_depends_on_both_backends() {
+        let row = Strategy { store: Store::Postgres, ..*StrategyId::Safe.row() };
+        let survives = |name| FaultEffect::of(name).preserves_guarantee(&row);
+        assert!(!survives(FaultName::RedisFlush) && !survives(FaultName::PostgresStop));
+        assert!(survives(FaultName::RedisScripts) && survives(FaultName::MysqlStop));
     }
 }

@@ -7,7 +7,7 @@ use crate::{
     lock_free::LockFreeStrategy,
     strategy::{
         Expected, Family, Strategy, StrategyId,
-        details::Details,
+        details::{Command, Details},
         server::{Backend, Store},
     },
 };
@@ -120,6 +120,26 @@ impl Definition {
             Store::MySql => StrategyId::MysqlLock,
         };
         self.row = Strategy { id, store, ..self.row };
+        self
+    }
+
+    /// Sets its colour on pages, such as `#00a0b0`.
+    pub(super) fn colour(mut self, colour: &'static str) -> Self {
+        self.details.colour = colour;
+        self
+    }
+
+    /// Lists what one uncontended purchase of the product `item` sends, for the page of a race.
+    pub(super) fn commands(mut self, commands: &'static [Command]) -> Self {
+        self.details.commands = commands;
+        self
+    }
+
+    /// Sets the round trips of that purchase: `sent` includes Locklab's bookkeeping, such as the read
+    /// of the product's generation, and `needed` does not.
+    pub(super) fn round_trips(mut self, sent: u32, needed: u32) -> Self {
+        self.details.round_trips = sent;
+        self.details.round_trips_needed = needed;
         self
     }
 

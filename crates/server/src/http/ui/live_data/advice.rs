@@ -6,6 +6,14 @@ use locklab_shop::strategy::{Strategy, server::Store};
 pub fn expiry(strategy: &Strategy) -> &'static str {
     let rejects_stale_writes = strategy.has_fencing_token() || strategy.locks_rows();
     match (strategy.renews_leases, rejects_stale_writes) {
+        (false, false) if strategy.store == Store::Postgres => {
+            "This strategy is correct only within its TTL. Raise the TTL, or use \
+             `lock=postgres-row`, whose row lock cannot expire before the write."
+        }
+        (false, false) if strategy.store == Store::MySql => {
+            "This strategy is correct only within its TTL. Raise the TTL, or use \
+             `lock=mysql-row`, whose row lock cannot expire before the write."
+        }
         (false, false) => {
             "This strategy is correct only within its TTL. Raise the TTL, or use `lock=watchdog`, \
              which renews its lease, or `lock=fenced`, which rejects stale writes."
