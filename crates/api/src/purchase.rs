@@ -289,8 +289,10 @@ impl PurchaseRequest {
             return Err(if is_configured { problem } else { problem.permanent() });
         }
         let is_replayed = receipt.repeated;
+        let contended = app.shop.was_contended(self.strategy, &self.order, &receipt);
         let timing = server_timing(&receipt);
         let mut reply = PurchaseReply::new(self.strategy, &self.order, self.is_cart, receipt);
+        reply.contended = contended;
         reply.understood = self.understood;
         let mut response = (status, Json(reply)).into_response();
         if is_replayed {

@@ -41,7 +41,7 @@ use crate::{
     lock_free::{Dependencies, oversell_attribution::Oversells},
     order::{
         Order,
-        receipt::{Failure, Receipt, failed_at},
+        receipt::{Failure, LOCK_WAS_BUSY, Receipt, failed_at},
     },
     outcome::Outcome,
     product::{Item, Product},
@@ -58,6 +58,7 @@ use locklab_locks::{
     error::BackendError,
     lease::{claims::Claims, manager::LockManager},
     step::Step,
+    wait::RetryPolicy,
 };
 
 /// How long to wait after a lost reply: by then, there is a new connection to the store.
@@ -278,6 +279,28 @@ impl Shop {
         for sold in &receipt.sales {
             metrics.sales.written(sold);
         }
+    }
+
+    /// Whether a purchase found its lock held. `None` if it took no lock, or if it waited in a queue,
+    /// which leaves no trace on the receipt. Internal to Locklab.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn was_contended(
+        &self,
+        strategy: StrategyKey,
+        order: &Order,
+        receipt: &Receipt,
+    ) -> Option<bool> {
+        let lock = self.lock_manager_under(strategy)?.lock();
+        let policy = order.patience.policy;
+        let is_queued =
+            policy == RetryPolicy::Fifo || policy == RetryPolicy::Notify && lock.has_queue();
+        let is_known = strategy.row().has_lock() && !is_queued && !receipt.repeated;
+        is_known.then(|| {
+            receipt.retries > 0
+                || receipt.outcome == Outcome::Busy
+                || receipt.degraded.as_deref() == Some(LOCK_WAS_BUSY)
+        })
     }
 
     /// The stock and the ledger of a product, read at one instant. `None`: the product was never

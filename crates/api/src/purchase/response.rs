@@ -57,6 +57,11 @@ pub struct PurchaseReply {
     /// How many times the request retried acquiring the lock. If the strategy uses no lock, this
     /// counts retries of the sale.
     retries: u32,
+    /// Whether the request found the lock held. It is absent if the strategy uses no lock, for a
+    /// replay, and if the retry policy waits in a queue, as `fifo` does.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub contended: Option<bool>,
     /// Time spent waiting for the lock, in milliseconds, whether or not it was acquired.
     wait_ms: f64,
     /// How long the lock was held, in milliseconds, including the time to release it. It is 0 if no
@@ -148,6 +153,7 @@ impl PurchaseReply {
             mistake: order.faults.mistake().filter(|_| !receipt.repeated),
             order_id: receipt.order_id,
             retries: receipt.retries,
+            contended: None,
             wait_ms: millis(receipt.wait),
             hold_ms: millis(receipt.hold),
             fencing_token: single.fencing_token,

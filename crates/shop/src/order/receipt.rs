@@ -14,6 +14,9 @@ use crate::{
 };
 use locklab_locks::{error::BackendError, lock::Votes, step::Step};
 
+/// The reason in [`Receipt::degraded`] if `mistake=fail-open` met a held lock. k6 scripts match it.
+pub(crate) const LOCK_WAS_BUSY: &str = "the lock was busy";
+
 /// How an order ended, and how far it came.
 #[derive(Debug, Default)]
 pub struct Receipt {

@@ -19,7 +19,7 @@ use super::{
 use crate::{
     order::{
         Order,
-        receipt::{Failure, failed_at},
+        receipt::{Failure, LOCK_WAS_BUSY, failed_at},
         span,
     },
     product::Item,
@@ -174,7 +174,7 @@ impl LockedPurchase<'_> {
     fn ignore_failed_acquire(&mut self) -> bool {
         let reason = match &self.receipt.failure {
             _ if self.order.patience.gone.is_cancelled() => return false,
-            None => "the lock was busy".to_owned(),
+            None => LOCK_WAS_BUSY.to_owned(),
             Some(Failure::Backend { step: Step::Acquire, error }) if !error.is_crash() => {
                 error.to_string()
             }
