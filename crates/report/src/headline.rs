@@ -77,7 +77,7 @@ impl Report {
     /// The headlines of the report, worst first.
     #[must_use]
     pub fn headlines(&self) -> Vec<Headline> {
-        let mut all = Vec::new();
+        let mut all: Vec<Headline> = Vec::new();
         for (did, names) in self.locks() {
             let mut others = Vec::new();
             for name in names.split(", ") {
@@ -85,6 +85,8 @@ impl Report {
                 let runs = self.runs.0.iter().filter(|run| run.strategy == name);
                 let has_headline = matches!(did, LockOutcome::SoldTwice | LockOutcome::SoldExactly);
                 match runs.filter(|_| has_headline).find_map(Run::headline) {
+                    // It oversold in one part, and was correct in another.
+                    Some((first, _)) if all.iter().any(|it| it.first == first) => {}
                     Some((first, rest)) => all.push(Headline { did, first, rest }),
                     None => others.push(quoted(name)),
                 }
