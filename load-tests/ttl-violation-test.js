@@ -2,7 +2,9 @@
 // works: with `safe`, both sell the one unit. `fenced` refuses the late writer, `watchdog` renews, and
 // `redlock` extends its leases as often as EXTENSIONS says, which may not be enough.
 
+import { check } from 'k6';
 import exec from 'k6/execution';
+import { Counter } from 'k6/metrics';
 
 import { makeOrder, purchase, readLedgers, reset } from './lib/client.js';
 import { milliseconds, wholeNumber } from './lib/config.js';
@@ -14,7 +16,7 @@ import {
 } from './lib/metrics.js';
 import { uniqueProduct } from './lib/products.js';
 import { runOptions } from './lib/run.js';
-import { chosenLocks, requireStrategy } from './lib/strategies.js';
+import { chosenLocks, isAdded, requireStrategy } from './lib/strategies.js';
 import { summaryOfMany } from './lib/summary.js';
 import { counted } from './lib/text.js';
 
@@ -31,6 +33,9 @@ const DELAY_MS = milliseconds('DELAY', '1s');
 if (DELAY_MS < 2 * TTL_MS) {
   throw new Error(`DELAY must be at least twice TTL, not ${DELAY_MS} ms with ${TTL_MS} ms`);
 }
+
+/** Purchases that put the expiry of an added strategy to the test. Only setup learns what that takes. */
+const expiryTested = new Counter('expiry_tested');
 
 const ORDERS = {};
 LOCKS.forEach((lock) => {
@@ -59,7 +64,8 @@ export const options = {
     ...LOCKS.map((lock) => reportOnly({ lock })),
     ...LOCKS.map((lock) => ledgerThresholds(1, { lock })),
     ...LOCKS.map((lock) => ({
-      [series('ttl_violations', { lock })]: [RENEWED.includes(lock) ? 'count==0' : 'count>0'],
+      [series(isAdded(lock) ? 'expiry_tested' : 'ttl_violations', { lock })]:
+        [RENEWED.includes(lock) ? 'count==0' : 'count>0'],
       // The newest holder's write stands, so the unit is sold whoever came too late.
       [series('units_sold', { lock })]: ['count==1'],
     })),
@@ -74,18 +80,34 @@ registerOptions(options);
 
 export function setup() {
   const product = uniqueProduct();
+  const added = {};
   LOCKS.forEach((lock) => {
-    if (!requireStrategy(lock).steps.includes('acquire')) {
+    const strategy = requireStrategy(lock);
+    if (isAdded(lock)) added[lock] = strategy;
+    if (!strategy.steps.includes('acquire')) {
       exec.test.abort(`${lock} has no lease that could expire: select other LOCKS`);
     }
   });
   LOCKS.forEach((lock) => reset([`${product}-${lock}`], 1, lock));
-  return { product };
+  return { product, added };
 }
 
-export default guarded(function buy({ product }) {
+/**
+ * @param {{name: string, expected: string, renews_leases: boolean, steps: string[]}} strategy
+ * @param {{outcome: string, ttl_violated?: boolean}} receipt
+ */
+function countExpiry({ name: lock, expected, renews_leases: isRenewed, steps }, receipt) {
+  const outlastsTtl = isRenewed || expected.startsWith('exact on 1 server');
+  if (outlastsTtl) check(receipt, { 'lease outlasted the work': (it) => !it.ttl_violated }, { lock });
+  const hasExpired = steps.includes('raise-bar') ? receipt.outcome === 'fenced' : receipt.ttl_violated;
+  expiryTested.add(outlastsTtl || hasExpired ? 1 : 0, { lock });
+}
+
+export default guarded(function buy({ product, added }) {
   const lock = exec.scenario.name;
-  countPurchase(ORDERS[lock], purchase(ORDERS[lock], `${product}-${lock}`));
+  const receipt = purchase(ORDERS[lock], `${product}-${lock}`);
+  countPurchase(ORDERS[lock], receipt);
+  if (isAdded(lock)) countExpiry(added[lock], receipt);
 });
 
 export function teardown({ product }) {

@@ -67,8 +67,10 @@ function lookAtEach(name, products, lock) {
     .map((response) => response.json());
 }
 
+/** The standard strategies, and then the added ones, which have `is_added`. */
 export function listStrategies() {
-  return look('strategies')[0].json('strategies');
+  const { strategies, added = [] } = look('strategies')[0].json();
+  return [...strategies, ...added.map((it) => ({ ...it, is_added: true }))];
 }
 
 /**
@@ -225,7 +227,7 @@ function problemOf(response) {
 /** One by one: k6 then builds no object from the whole body, which costs more. */
 function decided(response) {
   const receipt = {};
-  ['outcome', 'retries', 'wait_ms', 'ttl_violated', 'stock_after', 'degraded'].forEach((member) => {
+  ['outcome', 'retries', 'contended', 'wait_ms', 'ttl_violated', 'stock_after', 'degraded'].forEach((member) => {
     receipt[member] = response.json(member);
   });
   if (typeof receipt.outcome !== 'string') {

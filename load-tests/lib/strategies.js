@@ -4,7 +4,7 @@
 import exec from 'k6/execution';
 
 import { listStrategies } from './client.js';
-import { someOf } from './config.js';
+import { list, someOf } from './config.js';
 import { requireOwnOptions } from './run.js';
 
 const KNOWN = [
@@ -12,21 +12,41 @@ const KNOWN = [
   'postgres-advisory', 'mysql-lock', 'layered', 'optimistic', 'atomic', 'queue', 'postgres-row',
   'mysql-row', 'postgres-optimistic', 'mysql-optimistic', 'postgres-atomic', 'mysql-atomic',
 ];
+const NAME = /^[a-z][a-z0-9-]*$/;
 let chosen;
+let variable;
 
 /**
  * The strategies that LOCKS names, or the one that LOCK does, as in the other scripts; all of them, or
  * those of the script, if neither is given.
  */
 export function chosenLocks(fallback = KNOWN) {
-  chosen = someOf('LOCKS', KNOWN) || someOf('LOCK', KNOWN);
+  variable = list('LOCKS') ? 'LOCKS' : 'LOCK';
+  // Only the server knows its added strategies, so setup checks those names.
+  const added = (list(variable) || []).filter((name) => isAdded(name) && NAME.test(name));
+  chosen = someOf(variable, [...KNOWN, ...new Set(added)]);
   return chosen || fallback;
+}
+
+/**
+ * @param {string} name
+ * @returns {boolean} Whether only the server can describe this strategy.
+ */
+export function isAdded(name) {
+  return !KNOWN.includes(name);
+}
+
+/** @returns {object[]} The server's strategies. Throws if LOCKS has a name that is no strategy at all. */
+function offeredStrategies() {
+  const offered = listStrategies();
+  if (chosen) someOf(variable, [...KNOWN, ...offered.map((it) => it.name).filter(isAdded)]);
+  return offered;
 }
 
 /** Ends the run unless the server can sell under this strategy: it must not fall back to another. */
 export function requireStrategy(name) {
   requireOwnOptions();
-  const strategies = listStrategies();
+  const strategies = offeredStrategies();
   const strategy = strategies.find((it) => it.name === name);
   if (!strategy) {
     const names = strategies.map((it) => it.name).join(' ');
@@ -41,9 +61,9 @@ export function requireStrategy(name) {
 /** These as the server describes them. Those that are not available there are left out of the run. */
 export function requireStrategies(locks) {
   requireOwnOptions();
-  const offered = listStrategies();
+  const offered = offeredStrategies();
   const missing = locks.filter((name) => !offered.some((it) => it.name === name));
-  const unknown = offered.map((it) => it.name).filter((name) => !KNOWN.includes(name));
+  const unknown = offered.filter((it) => !it.is_added).map((it) => it.name).filter(isAdded);
   if (missing.length > 0) {
     exec.test.abort(`this server has no strategy ${missing.join(', ')}: select others with LOCKS`);
   }

@@ -29,6 +29,7 @@ const REASONS = {
   units_sold: (n) => `${n ?? 'none'} sold`,
   checks: (ratio) => `${percent(1 - ratio)} of checks failed`,
   ttl_violations: (n) => counted(n, 'TTL violation'),
+  expiry_tested: () => 'no expiry was put to the test',
   outages_survived: () => 'no failover occurred',
   server_memory_growth_bytes: (bytes) => `memory grew by ${cellOf(bytes / 2 ** 20)} MB`,
   server_open_fds_growth: (n) => `${counted(n, 'file descriptor')} leaked`,
