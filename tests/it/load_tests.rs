@@ -24,7 +24,7 @@ use serde_json::json;
 
 use crate::support::{
     cpu_budget::{Share, reserve},
-    k6::{ABORTED, THRESHOLD_CROSSED, answer, inspect, k6, oversold},
+    k6::{ABORTED, SCRIPT_EXCEPTION, THRESHOLD_CROSSED, answer, inspect, k6, oversold},
     locklab_server::Server,
 };
 use purchase_gate::overlapping;
@@ -315,4 +315,16 @@ async fn an_outage_crosses_thresholds() {
             assert!(run.crossed().contains(threshold), "{script}, {threshold}: {}", run.text);
         }
     }
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn added_strategies_can_be_selected() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::full(&[]).await;
+    let run = k6(&server.url, "smoke-test.js", &["LOCKS=safe-postgres,safe-mysql"]).await;
+    assert_eq!(run.assert_exit_code(0).column("lock"), ["safe-postgres", "safe-mysql"]);
+    let run = k6(&server.url, "smoke-test.js", &["LOCKS=safe,safee"]).await;
+    run.assert_exit_code(SCRIPT_EXCEPTION).assert_output("mysql-atomic,safe-postgres,safe-mysql");
 }

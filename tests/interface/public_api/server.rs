@@ -10,6 +10,13 @@ api! {
             longest_end(_), close(_, _) }
     }
     mod locklab::program { fn { run() } }
+    mod locklab::registry, locklab_shop::registry {
+        use { RegisterError }
+        fn { register(Vec<_>) }
+        impl Definition { redis_lock::<locklab_locks::lock::safe::Safe>(_, _), lock(_, _, _),
+            lock_free(_, _, _), title(_, _), summary(_, _), fails(_, _), expected(_, _),
+            store(_, _) }
+    }
     mod locklab::scenario { use { ScenarioError, run } fn { host(_, _, _) } }
     mod locklab::server {
         fn { run(_, _) }

@@ -32,7 +32,7 @@ async fn bad_variables_are_rejected() {
         ("oversell-test.js", "RUN_ID=a b", "1 to 64 of the characters A-Z a-z 0-9 _ . -"),
         ("oversell-test.js", "START_AT=soon", "a Unix time"),
         ("setup.js", "PRODUCT=a b", "1 to 60 of the characters A-Z a-z 0-9 _ . -"),
-        ("smoke-test.js", "LOCKS=safe,safee", "a comma-separated list of none,mutex,naive,safe"),
+        ("smoke-test.js", "LOCKS=safe,Safe", "a comma-separated list of none,mutex,naive,safe"),
         // Single arrivals never contend.
         ("strategy-comparison-test.js", "RATE=2", "a whole number from 3 to 10000"),
         ("strategy-comparison-test.js", "RETRY=often", "one of: none fixed exponential"),

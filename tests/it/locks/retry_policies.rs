@@ -26,9 +26,11 @@ fn locks() -> impl Iterator<Item = &'static Strategy> {
     StrategyKey::rows().filter(|row| row.has_lock())
 }
 
-/// Whether the simulator has all backends of a strategy.
+/// Whether the simulator can run a strategy.
 fn is_simulated(row: &Strategy) -> bool {
-    row.store == Store::Redis && matches!(row.backend, Backend::Redis | Backend::Redlock)
+    !row.key().is_added()
+        && row.store == Store::Redis
+        && matches!(row.backend, Backend::Redis | Backend::Redlock)
 }
 
 /// Simultaneous purchases at one simulated process, which must all succeed with this policy.

@@ -143,14 +143,31 @@ async fn during_long_work(row: &Strategy) {
     renew_during_long_work(&backends, &servers, row).await;
 }
 
+/// Added strategies need no entry in `contract!`.
+#[tokio::test]
+async fn added_strategies_keep_their_guarantees() {
+    let added = Vec::from_iter(StrategyKey::all().filter(|it| it.is_added()));
+    assert!(!added.is_empty());
+    for row in added.into_iter().map(StrategyKey::row) {
+        on_one_server(row).await;
+        on_two_servers(row).await;
+        if row.has_lock() && row.expected != Expected::ExactOnOneServer {
+            after_lease_expiry(row).await;
+        }
+        if row.renews_leases {
+            during_long_work(row).await;
+        }
+    }
+}
+
 #[test]
 fn every_strategy_has_its_contract_tests() {
-    for row in StrategyKey::rows() {
+    for row in StrategyId::all().map(StrategyId::row) {
         let module = row.name.replace('-', "_");
         let entry = (module.as_str(), row.expected);
         assert!(TESTED.contains(&entry), "add {entry:?} to `contract!`");
     }
-    assert_eq!(TESTED.len(), StrategyKey::all().count());
+    assert_eq!(TESTED.len(), StrategyId::all().count());
 }
 
 /// The next buyer acquires the lock during the work, and both sell the one unit. The receipt and
@@ -158,7 +175,7 @@ fn every_strategy_has_its_contract_tests() {
 #[tokio::test(start_paused = true)]
 async fn work_longer_than_the_ttl_oversells() {
     let past_ttl = [Expected::ExactWithinTtl, Expected::OversellsOrSticks];
-    for row in StrategyKey::rows().filter(|it| past_ttl.contains(&it.expected)) {
+    for row in StrategyId::all().map(StrategyId::row).filter(|it| past_ttl.contains(&it.expected)) {
         let name = row.name;
         let shops = SimulatedShops::with_stock(row.key().base(), 1).await;
         let second = after(5_000, async || shops.buy_from(1, shops.order(4_000, 1), Sold).await);

@@ -6,7 +6,10 @@ use std::{
 };
 
 use locklab_locks::wait::RetryPolicy;
-use locklab_shop::strategy::{Strategy, table::STRATEGIES};
+use locklab_shop::{
+    strategy::{Strategy, table::STRATEGIES},
+    strategy_key::StrategyKey,
+};
 use serde_json::Value;
 use strum::VariantArray;
 
@@ -165,7 +168,7 @@ fn named_in(text: &str) -> (Vec<&'static Strategy>, Vec<&'static str>) {
     let code: Vec<&str> = code.filter_map(|it| it.rsplit('=').next()).collect();
     let policies = RetryPolicy::VARIANTS.iter().map(|it| it.name());
     (
-        STRATEGIES.iter().filter(|it| code.contains(&it.name)).collect(),
+        StrategyKey::rows().filter(|it| code.contains(&it.name)).collect(),
         policies.filter(|it| code.contains(it)).collect(),
     )
 }
@@ -204,7 +207,8 @@ fn no_alert_recommends_what_is_already_in_use() {
         }
     }
     let rows = section("TtlViolations").lines().filter_map(|line| line.split_once(" | "));
-    let covered = rows.flat_map(|(strategies, _)| named_in(strategies).0).map(|it| it.name);
+    let covered = rows.flat_map(|(strategies, _)| named_in(strategies).0);
+    let covered = covered.filter(|it| !it.key().is_added()).map(|it| it.name);
     let has_lease = |it: &&Strategy| (it.has_lock() || it.renews_leases) && it.name != "mutex";
     let expected = STRATEGIES.iter().filter(has_lease).map(|it| it.name);
     assert_eq!(BTreeSet::from_iter(covered), BTreeSet::from_iter(expected));

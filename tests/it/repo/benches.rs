@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use locklab_shop::strategy::{server::Store, table::STRATEGIES};
+use locklab_shop::{strategy::server::Store, strategy_key::StrategyKey};
 
 use crate::support::{binary::text, locklab_server::Server, repository::read};
 
@@ -16,7 +16,7 @@ async fn database_bench_finds_all_sql_strategies() {
     let mut shell = Command::new("sh");
     shell.args(["-c", &format!("url() {{ echo {}; }}; echo {find}", server.url)]);
     let found = text(&shell.output().unwrap().stdout);
-    let sql_strategies = STRATEGIES.iter().filter(|row| row.store != Store::Redis);
+    let sql_strategies = StrategyKey::rows().filter(|row| row.store != Store::Redis);
     let names: Vec<&str> = sql_strategies.map(|row| row.name).collect();
     assert_eq!(found.split_whitespace().collect::<Vec<_>>(), names);
 }

@@ -137,6 +137,7 @@ fn image_contains_the_embedded_files() {
 fn strategies_document_their_guarantees() {
     for strategy in StrategyKey::rows() {
         let room = match strategy.family {
+            _ if strategy.key().is_added() => "crates/shop/src/registry/bundled",
             Family::Lock => "crates/locks/src/lock",
             Family::LockFree => "crates/shop/src/lock_free",
         };

@@ -8,7 +8,7 @@ impl Server {
     /// What `/strategies` says of one of them.
     pub async fn strategy(&self, name: &str) -> Value {
         let strategies = self.get("/strategies").await.json;
-        let mut rows = strategies["strategies"].as_array().unwrap().iter();
+        let mut rows = list(&strategies, "strategies").iter().chain(list(&strategies, "added"));
         rows.find(|row| row["name"] == name).unwrap().clone()
     }
 

@@ -10,7 +10,7 @@ use crate::support::{
     browser::{Browser, FIND_DEFECTS},
     locklab_server::Server,
     polling::until,
-    repository::read,
+    repository::{read, root},
 };
 
 /// Browsers keep a file until its content, and so its name, is another.
@@ -200,6 +200,12 @@ async fn manual_lists_the_registered_strategies() {
         format!("| `{name}` | {guarantee} | {title} | {} |\n", strategy.store.name())
     };
     let table: String = StrategyKey::rows().map(row).collect();
-    let is_current = read("docs/strategies.md").contains(&format!("|---|\n{table}\n"));
-    assert!(is_current, "docs/strategies.md needs these rows:\n{table}");
+    let manual = read("docs/strategies.md");
+    let (before, rest) = manual.split_once("|---|\n").unwrap();
+    let (_, after) = rest.split_once("\n\n").unwrap();
+    let current = format!("{before}|---|\n{table}\n{after}");
+    if manual != current {
+        std::fs::write(root().join("docs/strategies.md"), current).unwrap();
+        panic!("docs/strategies.md was not up to date; it is now: commit it");
+    }
 }

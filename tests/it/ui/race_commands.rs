@@ -87,7 +87,7 @@ async fn commands_shown_are_those_sent() {
             let servers = [&backends.redis, &backends.nodes[0]];
             let monitors = [Monitor::start(servers[0]).await, Monitor::start(servers[1]).await];
             let path = format!("/purchase?product={product}&lock={name}&wait=30s");
-            let reply = if strategy.key() == StrategyId::Watchdog {
+            let reply = if strategy.has_lock() && strategy.renews_leases {
                 // The first renewal comes four seconds after the read.
                 let renewals = async || server.lock_total(name, "renewals", "renewed").await;
                 let earlier = renewals().await;
@@ -112,9 +112,9 @@ async fn commands_shown_are_those_sent() {
         })
         .await;
         let sent = sent(&lines);
-        match strategy.key().base() {
+        match strategy.name {
             // It also elects a consumer and delivers the response, which the page leaves out.
-            StrategyId::Queue => {}
+            "queue" => {}
             _ => assert_eq!(sent.len(), displayed.len(), "{name}: {sent:#?}"),
         }
         // Redlock needs only a majority, so this node may vote after the store was read.

@@ -16,7 +16,7 @@ use serde_json::Value;
 use tempfile::TempDir;
 use tokio::task;
 
-pub use self::build::locklab;
+pub use self::build::{example, locklab};
 use crate::{report_ids::assert_ids, timeouts::timeout_variables};
 
 const RETRIES_MAX: usize = 2;

@@ -3,7 +3,12 @@
 //! The test packages do not depend on it, or any change would compile all of them. So Cargo
 //! builds it for `cargo test`, but not for `cargo test --package locklab-lab-tests`.
 
-use std::{env, path::PathBuf, process::Command, sync::LazyLock};
+use std::{
+    env,
+    path::{Path, PathBuf},
+    process::Command,
+    sync::LazyLock,
+};
 
 use crate::repository::ROOT;
 
@@ -24,12 +29,17 @@ pub fn locklab() -> &'static str {
     &PATH
 }
 
+/// The path of a program in `examples/`. Slow tests cannot use it: their stages build no examples.
+pub fn example(name: &str) -> String {
+    Path::new(locklab()).with_file_name("examples").join(name).to_str().unwrap().to_owned()
+}
+
 fn build() {
     let folder = profile_folder();
     let profile = folder.file_name().filter(|name| *name != "debug").unwrap_or("test".as_ref());
     let mut cargo = Command::new(env!("CARGO"));
-    // Unlike `cargo build`, this selects the features that the tests' dependencies were built with.
-    cargo.args(["test", "--quiet", "--workspace", "--test", "interface", "--no-run"]);
+    // With a test target, Cargo selects the features that the tests' dependencies were built with.
+    cargo.args(["build", "--quiet", "--workspace", "--test", "interface", "--examples"]);
     cargo.arg("--profile").arg(profile).arg("--target-dir").arg(folder.parent().unwrap());
     // These describe the test's package, and would make build scripts run again.
     for (name, _) in env::vars_os() {

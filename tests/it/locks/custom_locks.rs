@@ -1,0 +1,135 @@
+//! A registered lock runs under its own name, and its base never shows. The programs are those of
+//! `examples/`.
+
+use clap::Parser;
+use locklab_cli::Cli;
+use reqwest::{Method, header::ACCEPT};
+
+use crate::support::{
+    binary::{command_of, example, list, measured, text},
+    contract_checks::verdict,
+    locklab_server::{Server, assert_sold},
+    log_reader::log,
+    polling::until,
+};
+
+const BUY: &str = "/purchase?product=p&lock=no-nx&ttl=60s";
+
+#[track_caller]
+fn assert_names_only(lock: &str, output: &str) {
+    let names =
+        |name| output.split(|it: char| !it.is_alphanumeric() && it != '-').any(|it| it == name);
+    assert!(names(lock) && !names("safe"), "{output}");
+}
+
+/// A page without its navigation and styles, which list every strategy.
+fn main_of(page: &str) -> &str {
+    page.split_once("<main").unwrap().1.split_once("</main>").unwrap().0
+}
+
+async fn page(server: &Server, path: &str) -> String {
+    let request = server.request(Method::GET, path).header(ACCEPT, "text/html");
+    main_of(&server.exchange(request).await.text).to_owned()
+}
+
+async fn series_of_the_base(server: &Server) -> Vec<String> {
+    let metrics = server.get("/metrics").await.text;
+    let mut series =
+        Vec::from_iter(metrics.lines().filter(|it| it.contains("\"safe\"")).map(str::to_owned));
+    series.sort();
+    series
+}
+
+#[tokio::test]
+async fn a_server_attributes_nothing_to_the_base() {
+    let server = Server::run(command_of(&example("broken_locks"), &["--log-slow=1ms"]));
+    let idle = series_of_the_base(&server).await;
+    page(&server, "/live").await;
+    assert_names_only("no-nx", &server.post(BUY).await.with_status(404).text);
+    server.reset_for("no-nx", "p", 1).await;
+    let first = server.hold(BUY, "before-write").await;
+    assert_eq!(series_of_the_base(&server).await, idle);
+
+    // `safe` is listed only as one of the strategies that share the key.
+    let mut held = server.get("/locks").await.json["locks"][0].take();
+    let sharing = held["strategies"].take().to_string();
+    assert_eq!(sharing, r#"["naive","safe","watchdog","fenced","no-nx"]"#);
+    assert_names_only("no-nx", &held.to_string());
+    let locks = page(&server, "/locks?product=p").await;
+    assert_names_only("no-nx", &locks.replace("<code>safe</code>, ", ""));
+
+    let second = server.post_with_key(BUY, "key").await.assert_outcome("sold");
+    let first = first.resume().await.assert_outcome("sold");
+    assert_eq!(verdict(&server, "p").await, (2, 1, 1, false));
+    let replay = server.post_with_key(BUY, "key").await;
+    let reused = server.post_with_key(&format!("{BUY}&quantity=2"), "key").await.with_status(422);
+    let mistaken = server.post(&format!("{BUY}&mistake=get-then-set")).await;
+    let crashed = server.post(&format!("{BUY}&fault=crash@read")).await.with_status(500);
+    assert!(!crashed.text.contains("safe"), "{}", crashed.text);
+    let order = server.get("/locks").await.json["locks"][0]["order_id"].take();
+    server
+        .post(&format!("/locks?product=p&order_id={}", order.as_str().unwrap()))
+        .await
+        .with_status(200);
+    for reply in [first, second, replay, reused, mistaken, server.get("/history/p").await] {
+        assert_names_only("no-nx", &reply.text);
+    }
+    assert!(!server.audit("p").await.to_string().contains("safe"));
+    for path in ["/products", "/products/p", "/live", "/problems"] {
+        until(path, async || page(&server, path).await.contains("no-nx")).await;
+        assert_names_only("no-nx", &page(&server, path).await);
+    }
+    assert_eq!(server.metric("locklab_units_oversold_total{lock=\"no-nx\"}").await, 1.0);
+    assert_eq!(series_of_the_base(&server).await, idle);
+
+    let race = server.post("/races?lock=no-nx").await.with_status(303);
+    let race = format!("/{}", race.header("location"));
+    until("the race has ended", async || server.get(&race).await.json["ended"] == true).await;
+    assert_names_only("no-nx", &server.get(&format!("{race}/report.json")).await.text);
+    assert_names_only("no-nx", &log(server).await);
+}
+
+/// The buyers are child processes, so this also shows that they get the lock and not its base.
+#[tokio::test]
+async fn a_report_attributes_nothing_to_the_base() {
+    let folder = tempfile::tempdir().unwrap();
+    let run = async |arguments: &[&str]| {
+        let mut command = command_of(&example("broken_locks"), arguments);
+        command.current_dir(folder.path());
+        measured(command).await
+    };
+    let file = |name| std::fs::read_to_string(folder.path().join(name)).unwrap();
+
+    let output = run(&["pitfalls", "--lock=plain-del", "--html=report.html"]).await;
+    let report = text(&output.stdout);
+    assert_eq!(output.status.code(), Some(1), "{report}");
+    assert_eq!(report.matches("OVERSOLD with").count(), 1, "{report}");
+    assert_names_only("plain-del", &report);
+    assert_names_only("plain-del", main_of(&file("report.html")));
+
+    let output = run(&["oversell", "--lock=no-nx", "--json", "--output=run.json"]).await;
+    assert_names_only("no-nx", &text(&output.stdout));
+    assert_names_only("no-nx", &file("run.json"));
+}
+
+#[tokio::test]
+async fn the_example_sells_from_two_processes() {
+    let server = Server::run(command_of(&example("own_lock"), &["--servers=2"])).discard_log();
+    server.reset_for("unlink", "p", 10).await;
+    server.race(20, "product=p&lock=unlink&retry=notify&ttl=60s&wait=60s&max_retries=1000").await;
+    assert_sold(&server.audit("p").await, 10);
+    let listed = server.get("/strategies").await.json;
+    assert_eq!(list(&listed, "strategies").len(), 21, "released k6 scripts reject a longer list");
+    assert_eq!(list(&listed, "added").last().unwrap()["name"], "unlink");
+}
+
+/// The caller of such a parser would get the base.
+#[test]
+fn released_parsers_reject_an_added_name() {
+    for scenario in
+        ["oversell", "pause", "crash", "retry", "deadlock", "compare", "choose-ttl", "nemesis"]
+    {
+        let parses = |lock| Cli::try_parse_from(["locklab", scenario, "--lock", lock]).is_ok();
+        assert!(parses("safe") && !parses("safe-postgres"), "{scenario}");
+    }
+}
