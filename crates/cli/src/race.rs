@@ -80,7 +80,8 @@ pub struct OversellArgs {
     #[arg(long, default_value = "5s", value_parser = ttl)]
     pub ttl: Duration,
 
-    /// Retry policy for a client that finds the lock already held
+    /// Retry policy for a client that finds the lock already held. With `fifo`, up to 17 clients in
+    /// a row share one lease
     #[arg(long, default_value = "none", value_parser = policy(),
           default_value_if("mistake", "read-before-lock", "notify"),
           default_value_if("mistake", "early-release", "notify"))]
@@ -217,7 +218,7 @@ pub struct RetryArgs {
     pub lock: StrategyId,
 
     /// Retry policies to compare, separated by commas. By default, Locklab tests every policy
-    /// except `none`
+    /// except `none`. With `fifo`, up to 17 clients in a row share one lease
     #[arg(long, value_delimiter = ',', value_parser = policy())]
     retry: Vec<RetryPolicy>,
 

@@ -68,7 +68,7 @@ pub struct PurchaseReply {
     /// lock was held.
     hold_ms: f64,
     /// The fencing token of the lease. It is null for a cart, and for strategies without fencing
-    /// tokens.
+    /// tokens. With `retry=fifo`, up to 17 consecutive purchases share one lease and its token.
     fencing_token: Option<u64>,
     /// Whether a lock expired before the purchase finished. It is null if the response was replayed
     /// for a repeated `Idempotency-Key`.

@@ -143,7 +143,9 @@ pub static EXTENSIONS: Parameter<Extensions> = Parameter::new(
 pub static RETRY: Parameter<RetryPolicy> = Parameter::new(
     "retry",
     Some("none"),
-    "How to retry when another request holds the lock, or after a version conflict.",
+    "How to retry when another request holds the lock, or after a version conflict. With `fifo`, \
+     requests queue within each process, and up to 17 in a row share one lease and its fencing \
+     token.",
 );
 pub static MAX_RETRIES: Parameter<Retries> =
     Parameter::new("max_retries", Some("15"), "The maximum number of retries.");

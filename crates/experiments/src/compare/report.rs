@@ -68,7 +68,7 @@ fn title(strategies: usize, policies: &[RetryPolicy], load: &Load) -> String {
     let fifo = match policies.contains(&RetryPolicy::Fifo) {
         true => {
             ". With retry=fifo, the clients of each process take turns, so even a broken lock \
-             admits one client at a time"
+             admits one client at a time. Up to 17 of them share one lease, which saves lock commands"
         }
         false => "",
     };

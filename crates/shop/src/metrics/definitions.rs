@@ -78,7 +78,7 @@ definitions! {
          purchase's update.";
     LOCK_ATTEMPTS: "locklab_lock_attempts_total", Kind::Counter,
         "Counts attempts to acquire a lock, by outcome. The label value `unknown` means that the \
-         lock service's reply was lost.";
+         lock service's reply was lost. A handover under `retry=fifo` is not an attempt.";
     LOCK_ACQUISITIONS: "locklab_lock_acquisitions_total", Kind::Counter,
         "Counts lock requests by their final outcome, after any retries. A purchase that locks \
          several products counts once per product.";

@@ -38,7 +38,7 @@ const CHARTS: [Chart; 8] = [
     Chart {
         id: "live-contention",
         title: "Contention",
-        description: "Share of attempts that found the lock taken",
+        description: "Share of attempts that found the lock taken, without retry=fifo handovers",
         unit: "%",
         lines: |steps| by_strategy(steps, |it| 100.0 * it.contended / it.attempts),
         limit: None,

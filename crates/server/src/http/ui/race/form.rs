@@ -200,7 +200,7 @@ fn describe(policy: RetryPolicy) -> String {
         RetryPolicy::Jitter => "Backoff with jitter",
         RetryPolicy::Decorrelated => "Decorrelated jitter",
         RetryPolicy::Notify => "Wake on release",
-        RetryPolicy::Fifo => "First in, first out",
+        RetryPolicy::Fifo => "FIFO, with lease handover",
     };
     format!("{label} ({})", policy.name())
 }
