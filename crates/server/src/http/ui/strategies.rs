@@ -61,7 +61,7 @@ const SHORTLIST: [ShortlistEntry; 5] = [
     },
 ];
 
-const GROUPS: [&str; 3] = ["No lock service needed", "Distributed locks", "Unsafe baselines"];
+const GROUPS: [&str; 3] = ["Data store only", "Distributed locks", "Unsafe baselines"];
 
 fn group(row: &Strategy) -> &'static str {
     match row.family {
