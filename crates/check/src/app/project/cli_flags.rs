@@ -214,7 +214,8 @@ pub struct CheckAppArgs {
     pub(crate) time: Option<TimeLimit>,
 
     /// How many schedules run at once, each with its own servers and copies of your application.
-    /// Those copies share your files. `auto` goes by cores and memory
+    /// In a recording, each is from a different pair. The copies share your files. `auto` goes by
+    /// cores and memory
     #[arg(long, value_name = "N", default_value = "1")]
     pub(crate) jobs: Jobs,
 
