@@ -183,6 +183,12 @@ pub async fn readyz(State(app): State<Arc<App>>) -> Result<Json<HealthReply>, Pr
     get,
     path = "/metrics",
     tag = "about",
+    params((
+        "for" = Option<String>,
+        Query,
+        description = "A scrape resets `locklab_critical_sections_peak`, unless its whole query is \
+                       `for=page`. The gauge then repeats the value of the last ordinary scrape."
+    )),
     responses(
         (status = 200, description = "All metrics", body = String, content_type = "text/plain"),
         (status = 500, description = "The metrics could not be read"),
