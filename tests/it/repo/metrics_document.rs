@@ -39,6 +39,24 @@ and [alerts](alerts.md) need a 1 s scrape interval.
 
 ![Panels of the overview dashboard](images/overview.png)
 
+## Label values
+
+| label | value | meaning |
+|---|---|---|
+| shed `reason` | `draining` | The server was shutting down. |
+| | `overload` | Too many purchases were in flight (`--max-in-flight`). |
+| | `forsaken` | The server was overloaded, and cancelled a purchase whose client had disconnected. |
+| | `queue_full` | The queue of `lock=queue` was full (`--queue-max`). |
+| acquire `outcome` | `contended` | The lock was held. Waiting in the [queue of `retry=fifo`](http.md#lease-handover) does not count as an attempt. |
+| | `late` | The lock was granted, but expired before the reply arrived. |
+| | `split` | No client got a majority of the Redlock nodes. |
+| | `unknown` | The reply was lost, so the lock may have been granted. |
+| release `outcome` | `expired` | The lease had ended, and the lock was free. |
+| | `stolen` | The lease had ended, and another client held the lock. |
+| orphan `cause` | `dropped` | The purchase was cancelled before it released its lock. |
+| | `unknown` | The reply to an acquire or a release was lost. |
+| | `write_unknown` | The reply to the stock write was lost. |
+
 ## Series
 
 | metric | type | labels |
