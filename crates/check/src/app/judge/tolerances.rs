@@ -108,7 +108,7 @@ pub(crate) const TOLERANCES: &[Tolerance] = &[
     },
     Tolerance {
         excuse: None,
-        reason: "an operation's response differed, so Locklab judged the response, and ignored differences in notifications, increments, GETs to the stub and logged errors",
+        reason: "notifications, increments, GETs to the stub or logged errors differed, but so did an operation's response, which Locklab judges instead",
         admits: is_output_of_other_ending,
     },
     Tolerance {

@@ -74,7 +74,7 @@ pub(crate) const ROUTE_WORDS: WordList = WordList {
 
 pub(crate) const DISPATCH_FIELDS: WordList = WordList {
     words: "action rest_route; act cmd command controller do func function handler intent method module op operation route task",
-    effect: "A query or body field with such a name becomes part of the route, also with a leading underscore. A name after the semicolon counts as data instead if its value appears in the request's statements.",
+    effect: "A query or body field with such a name selects an action, so Locklab adds it to the route. A leading underscore is ignored. Except for `action` and `rest_route`, the field is left out if its value appears in the request's statements, because it is then data.",
 };
 
 pub(crate) const SCRIPTS: WordList = WordList {
