@@ -256,7 +256,7 @@ fn refusal_hint(login: Login) -> Option<String> {
                 "If it is a disposable local service, pass --allow-port: your commands then change \
                  that service's real data"
             }
-            Login::Unknown => "If it is no database, see Isolation in Locklab's SECURITY.md",
+            Login::Unknown => "If it is no database, see Locklab's docs/check-app-security.md",
         };
         format!(
             ", such as DATABASE_URL. If the server is a local Redis, pass --redis-port. {other}"

@@ -90,6 +90,7 @@ topics! {
         "check-app-operations.md": "Check scripts, retries and crashes without a recording.",
         "check-app-findings.md": "Causes, verified fixes, source lines and refusals.",
         "check-app-ci.md": "Fail a CI build on a new race, as on GitHub Actions.",
+        "check-app-security.md": "How check-app protects your servers, files and secrets.",
         "what-a-pass-proves.md": "The limits of check-app, its gaps and excuses, and exit code 2.",
         "check-app-reference.md": "The flags, keys, variables, verdicts and anomalies of check-app.",
         "check.md": "Inject faults into your own Redis lock code, in any language.",

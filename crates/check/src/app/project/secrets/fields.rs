@@ -13,7 +13,8 @@ use crate::app::model::{
     multipart::{self, Part},
 };
 
-/// A field whose name contains one of these holds a secret. SECURITY.md has all three lists.
+/// A field whose name contains one of these holds a secret. docs/check-app-security.md has all
+/// three lists.
 pub(super) const SECRET_STEMS: [&str; 13] = [
     "accesskey",
     "apikey",
