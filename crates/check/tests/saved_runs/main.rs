@@ -121,7 +121,7 @@ fn every_case_has_its_verdict_and_its_snapshot() {
             Err(_) => failed.push(case.name.as_str()),
         }
     }
-    assert_eq!(failed, [""; 0], "see \"Reviewing a changed snapshot\" in CONTRIBUTING.md");
+    assert_eq!(failed, [""; 0], "see \"Reviewing a changed snapshot\" in crates/check/README.md");
     if reports.len() == cases.len() {
         assert_every_id_occurs(&reports);
         locks::assert_each_fix_is_followed(&reports);
