@@ -3,6 +3,9 @@
 //!
 //! `mv` keeps the file's time. A copy and a delete, as in PHP's `rename` across a mount, gives it a
 //! new one, and shows only in that a project file of the same length has gone or changed.
+//!
+//! A file with either sign is saved, unless the project has a copy of it. After a kill, the next
+//! check saves new files without those signs too.
 
 use std::{
     collections::{HashMap, HashSet},

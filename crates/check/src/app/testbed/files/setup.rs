@@ -1,4 +1,8 @@
 //! Puts the layout in place around the setup, and removes the overlay afterwards.
+//!
+//! If the setup creates a folder of `files`, that folder moves to the archive, and a copy is
+//! mounted. The folder stays in place if a program has one of its files open, or if Locklab is
+//! killed during the setup.
 
 use std::path::PathBuf;
 
