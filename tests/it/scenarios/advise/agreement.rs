@@ -54,47 +54,41 @@ async fn page_and_command_agree_on_every_case() {
     }
 }
 
-/// The numbered questions of the manual, each with its list of answers.
-fn documented_questions() -> Vec<(String, Vec<String>)> {
-    let page = read("docs/choosing.md");
-    let list = page.split("\n\n").find(|paragraph| paragraph.starts_with("1. ")).unwrap();
-    let mut questions: Vec<(String, Vec<String>)> = Vec::new();
-    for line in list.lines() {
-        if let Some(question) = line.strip_prefix(&format!("{}. ", questions.len() + 1)) {
-            questions.push((plain(question), Vec::new()));
-            continue;
-        }
-        let (_, answers) = questions.last_mut().unwrap();
-        match line.trim_start().strip_prefix("- ") {
-            Some(answer) => answers.push(answer.to_owned()),
-            None => answers.last_mut().unwrap().push_str(line),
-        }
-    }
-    questions
+/// The cells of a table's row.
+fn cells(row: &str) -> Vec<&str> {
+    row.trim_matches('|').split('|').map(str::trim).collect()
 }
 
-/// Follows the manual's "go to" references with the answers of a decision, and returns its advice.
-fn documented_advice(decision: &Decision) -> String {
-    let questions = documented_questions();
-    let mut next = ": go to 1.".to_owned();
-    for (question, answer) in &decision.steps {
-        let number = next.strip_prefix(": go to ").unwrap_or_else(|| panic!("too early: {next}"));
-        let (text, answers) =
-            &questions[number.trim_end_matches('.').parse::<usize>().unwrap() - 1];
-        assert_eq!((text, answers.len()), (&plain(question.text), question.answers.len()));
-        let index = question.answers.iter().position(|it| it.value == answer.value).unwrap();
-        let rest = answers[index].strip_prefix(answer.label);
-        next = rest.unwrap_or_else(|| panic!("{text} lacks {:?}", answer.label)).to_owned();
+/// The advice of each row of the manual that has the answers of a decision. A table has a column
+/// for each of its questions, and then one for the advice.
+fn documented_advice(decision: &Decision) -> Vec<String> {
+    let is_chosen = |text: &str, cell: &str| {
+        let step = decision.steps.iter().find(|(question, _)| question.text == text);
+        step.map_or("Any", |(_, answer)| answer.label).starts_with(cell)
+    };
+    let (last_question, _) = decision.steps.last().unwrap();
+    let page = read("docs/choosing.md");
+    let mut found = Vec::new();
+    for table in page.split("\n\n").filter(|table| table.contains(last_question.text)) {
+        let questions = cells(table.lines().next().unwrap());
+        for row in table.lines().skip(2) {
+            let mut answers = cells(row);
+            let advice = answers.pop().unwrap();
+            if questions.iter().zip(answers).all(|(&text, cell)| is_chosen(text, cell)) {
+                found.push(advice.to_owned());
+            }
+        }
     }
-    next
+    found
 }
 
 #[test]
 fn manual_agrees_on_every_case() {
     for decision in cases::all() {
         let advice = &decision.advice;
-        let documented = documented_advice(&decision);
-        assert!(plain(&documented).contains(&plain(advice.headline)), "{advice:?}: {documented}");
+        let rows = documented_advice(&decision);
+        let documented = rows.iter().find(|row| plain(row).contains(&plain(advice.headline)));
+        let documented = documented.unwrap_or_else(|| panic!("{advice:?}: {rows:?}"));
         // The manual names no strategy for advice that has a page of its own.
         if let (Some(id), true) = (advice.strategy, documented.contains("(`")) {
             assert!(documented.contains(&format!("`{}`", id.row().name)), "{id:?}: {documented}");
