@@ -126,7 +126,7 @@ async fn search_finds_the_guide_to_a_problem() {
         ("isolation+level", "transactions.md"),
         ("double+click", "bookings.md"),
         ("double-click", "bookings.md"),
-        ("quick+start", "quick-start.md"),
+        ("quick+start", "watching.md"),
         ("class+demo", "watching.md"),
         ("redisson", "libraries.md"),
     ] {
@@ -154,6 +154,18 @@ async fn the_index_is_found_without_its_slash() {
         let reply = server.request(Method::GET, path).send().await.unwrap();
         assert_eq!(reply.status(), 308, "{path}");
         assert_eq!(reply.headers()["location"], location);
+    }
+}
+
+#[tokio::test]
+async fn the_former_quick_start_redirects() {
+    let server = Server::start(&[]);
+    let reply = server.request(Method::GET, "/docs/quick-start.md").send().await.unwrap();
+    assert_eq!(reply.status(), 308);
+    assert_eq!(reply.headers()["location"], "watching.md");
+    let page = html(&server, "/docs/watching.md").await;
+    for anchor in ["quick-start", "your-first-race", "grafana", "next-steps"] {
+        assert!(page.contains(&format!(" id=\"{anchor}\"")), "{anchor}");
     }
 }
 

@@ -63,7 +63,7 @@ macro_rules! topics {
 
 topics! {
     "Get started" {
-        "quick-start.md": "Start Locklab, and run your first race.",
+        "watching.md": "Start Locklab, run your first race, and give a demo for a class or a talk.",
     }
     "Solve your problem" {
         "symptoms.md": "A Stripe webhook twice, a Celery or Sidekiq job before the commit, a refund \
@@ -100,7 +100,6 @@ topics! {
     "See locks fail" {
         "how-locks-fail.md": "Races, SETNX, lease expiry, pauses, deadlocks, retries and Redlock.",
         "mistakes.md": "How a correct lock is misused: fail open, early release, the wrong key.",
-        "watching.md": "A demo for a class or a talk, with k6 and live charts.",
         "failover.md": "How a failover loses locks and sales.",
         "experiments.md": "Reproduce each failure with one command.",
     }
@@ -139,6 +138,7 @@ const REDIRECTS: &[(&str, &str)] = &[
     ("deadlock.md", "how-locks-fail.md#deadlock"),
     ("deploying.md", "running.md#containers"),
     ("lock-comparison.md", "strategies.md"),
+    ("quick-start.md", "watching.md"),
     ("race-condition.md", "how-locks-fail.md"),
     ("redlock-debate.md", "how-locks-fail.md#failover-and-redlock"),
     ("reliability.md", "experiments.md#nemesis"),
@@ -231,7 +231,7 @@ fn index() -> Markup {
         h1 { "Documentation" }
         p.lead {
             "New to Locklab? Begin with the "
-            a href="/docs/quick-start.md" { "Quick start" } ". Need a lock now? Read "
+            a href="/docs/watching.md" { "Quick start" } ". Need a lock now? Read "
             a href="/docs/choosing.md" { "Choosing a lock" } "."
         }
         @for (topic, pages) in TOPICS {

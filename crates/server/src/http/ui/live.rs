@@ -66,7 +66,7 @@ pub async fn live(State(app): State<Arc<App>>) -> Page {
                 h2 { "No traffic yet" }
                 p {
                     a href="/" { "Run a race" } ", follow the "
-                    a href="/docs/watching.md" { "ten-minute demo" } ", or start a "
+                    a href="/docs/watching.md#ten-minute-demo" { "ten-minute demo" } ", or start a "
                     a href="/docs/load-tests.md" { "load test" } " from the Locklab repository:"
                 }
                 (ui::copyable(&html! {
