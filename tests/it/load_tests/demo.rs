@@ -10,6 +10,12 @@ use crate::support::{
     repository::read,
 };
 
+/// Moves each verdict up to the line of its command. Pages have it on the next line, because an
+/// interactive zsh passes a trailing comment as arguments.
+fn join_verdicts(page: &str) -> String {
+    page.replace("\n# PASS", "  # PASS").replace("\n# FAIL", "  # FAIL")
+}
+
 /// The script, the variables and the verdict of a line such as `-e LOCK=none FILE  # FAIL`.
 fn k6_command(line: &str) -> (&str, Vec<&str>, &str) {
     let (arguments, verdict) = line.split_once("  # ").unwrap();
@@ -24,7 +30,7 @@ fn k6_command(line: &str) -> (&str, Vec<&str>, &str) {
 async fn the_lab_of_the_readme_runs_as_written() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
-    let readme = read("README.md").replace("http://127.0.0.1:8080", &server.url);
+    let readme = join_verdicts(&read("README.md")).replace("http://127.0.0.1:8080", &server.url);
     let starting_with = |start| readme.lines().filter(move |line| line.starts_with(start));
     let requests = Vec::from_iter(starting_with("curl ")).join("\n");
     let output = binary::output(binary::command_of("sh", &["-c", &requests])).await;
@@ -36,6 +42,7 @@ async fn the_lab_of_the_readme_runs_as_written() {
     let request = server.request(reqwest::Method::GET, "/").header("accept", "text/html");
     let page = server.exchange(request).await.text;
     let page: String = page.split('<').filter_map(|tag| Some(tag.split_once('>')?.1)).collect();
+    let page = join_verdicts(&page);
     for line in starting_with("curl ").chain(starting_with("k6 run ").take(3)) {
         assert!(page.contains(line), "the first page lacks {line}: {page}");
     }
@@ -61,7 +68,7 @@ async fn the_lab_of_the_readme_runs_as_written() {
 async fn demo_script_runs_as_written() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
-    let page = read("docs/watching.md");
+    let page = join_verdicts(&read("docs/watching.md"));
     let commands: Vec<&str> = page.lines().filter_map(|it| it.strip_prefix("k6 run ")).collect();
     // What `/live` shows after each command.
     let expected: [&[&str]; 4] = [

@@ -19,9 +19,11 @@ use locklab_report::html::highlight;
 const TITLE: &str = "Watch locks fail, and find races";
 const CHECK_APP_PAGE: &str = include_str!("../../../../docs/check-app.md");
 const K6_COMMANDS: &str = "\
-k6 run load-tests/oversell-test.js               # PASS: 1 of 1 sold, none oversold
-k6 run -e LOCK=none load-tests/oversell-test.js  # FAIL: 49 oversold
-k6 run load-tests/demo.js                        # a minute of contention, retries and TTL violations";
+k6 run load-tests/oversell-test.js
+# PASS: 1 of 1 sold, none oversold
+k6 run -e LOCK=none load-tests/oversell-test.js
+# FAIL: 49 oversold
+k6 run load-tests/demo.js";
 /// How many recent races are listed.
 const RECENT: usize = 5;
 
