@@ -1,4 +1,10 @@
 //! The queue consumer: an elected server that processes all of a product's tickets.
+//!
+//! 1. While a request waits for a product, its instance campaigns for the product's fenced lock.
+//! 2. The winner serves the tickets of all instances, in order: see [`term`].
+//! 3. For each ticket, it reads the stock, works, and stores the sale together with its result.
+
+mod term;
 
 use std::{collections::HashMap, sync::Arc};
 
@@ -23,7 +29,7 @@ use crate::{
         Stock, WriteOutcome,
         idempotency::{IdempotencyStore, StoredResult},
         ledger::{ItemResult, Sale},
-        redis::{RedisStock, refused},
+        redis::RedisStock,
     },
     strategy::StrategyId,
 };
@@ -46,10 +52,6 @@ use locklab_locks::{
 const ELECTION_TIMEOUT: Duration = Duration::from_secs(10);
 /// The retry delay after a backend failure.
 const RETRY_DELAY: Duration = Duration::from_millis(100);
-/// How long the next ticket is cached. Its request may be cancelled, and should get nothing then.
-const PREFETCH_TTL: Duration = Duration::from_millis(50);
-/// Poll interval of an empty queue, while a request on this instance waits.
-const IDLE_POLL_INTERVAL: Duration = Duration::from_millis(5);
 /// How long an instance campaigns after a request was rejected, to clear dead tickets.
 const LINGER: Duration = Duration::from_secs(5);
 /// TTL of a failed order's result: the request polls every second.
@@ -77,7 +79,7 @@ pub struct Consumers {
 
 /// How serving a ticket ended.
 enum TicketOutcome {
-    /// The ticket has its answer.
+    /// The ticket has its result.
     Completed,
     /// This server is no longer the consumer, or will soon not be.
     LostLeadership,
@@ -89,7 +91,7 @@ fn ttl_for(work: Duration) -> Duration {
 }
 
 impl Consumers {
-    /// Candidates for the queues in the Redis of these parts. There are none until a request waits.
+    /// There are no candidates until a request waits.
     #[must_use]
     pub fn new(dependencies: &Dependencies<'_>, tickets: Tickets) -> Arc<Self> {
         let redis = &dependencies.backends.redis;
@@ -139,7 +141,7 @@ impl Consumers {
         self.tasks.wait().await;
     }
 
-    /// Campaigns, and serves when elected, until `cancel_token`: no request here waits.
+    /// Campaigns, and serves when elected, until no request on this instance waits.
     async fn campaign(&self, product: &Product, cancel_token: &CancellationToken) {
         let retry_options = RetryOptions {
             policy: RetryPolicy::Notify,
@@ -153,31 +155,7 @@ impl Consumers {
             let acquired =
                 self.manager.acquire(product, &LeaseOptions::with_ttl(ttl), &retry_options).await;
             let result = match acquired {
-                Ok(Acquired::Lease(mut lease)) => {
-                    let owners = self.recorder.lease_owners();
-                    let owner_guard = owners.enter(StrategyId::Queue, product, lease.token(), None);
-                    // Before the limit of renewals: a lease is better released than lost.
-                    let until = Instant::now() + ttl * (HOLD_TTLS_MAX / 2);
-                    match self.consume(product, until, cancel_token, &mut lease).await {
-                        Ok(()) => {
-                            let release = lease.release().await;
-                            self.metrics.leases[release].increment(1);
-                            if release != ReleaseOutcome::Unknown {
-                                owner_guard.end();
-                            }
-                            Ok(())
-                        }
-                        // A fault ended it as if its process had died: its lease is not released.
-                        Err(error) if error.is_crash() => {
-                            lease.crash();
-                            Ok(())
-                        }
-                        Err(error) => {
-                            lease.release_in_background(OrphanCause::BackendDown);
-                            Err(error)
-                        }
-                    }
-                }
+                Ok(Acquired::Lease(lease)) => self.lead(product, lease, ttl, cancel_token).await,
                 Ok(_) => Ok(()),
                 Err(error) => Err(error),
             };
@@ -198,97 +176,33 @@ impl Consumers {
         }
     }
 
-    /// Serves tickets until no request here waits, `until` is reached, or the lease is lost.
-    async fn consume(
+    /// Serves tickets under `lease`, and then ends the lease.
+    async fn lead(
         &self,
         product: &Product,
-        until: Instant,
+        mut lease: Box<Lease>,
+        ttl: Duration,
         cancel_token: &CancellationToken,
-        lease: &mut Lease,
     ) -> Result<(), BackendError> {
+        let owners = self.recorder.lease_owners();
+        let owner_guard = owners.enter(StrategyId::Queue, product, lease.token(), None);
         self.metrics.elections.increment(1);
-        let Some(fencing_token) = lease.fencing_token() else { return Ok(()) };
-        // From here on, the store rejects writes of all earlier consumers.
-        let generation = self.stock.generation(product).await?;
-        if let Some(generation) = &generation
-            && !self
-                .stock
-                .raise_bar_as(StrategyId::Queue, product, generation, fencing_token)
-                .await?
-        {
-            return Err(refused("the data store has seen a newer consumer"));
-        }
-        let mut done = None;
-        let mut next = None;
-        while !lease.is_lost() {
-            let head = match next.take() {
-                Some(head) => Some(head),
-                None => self.tickets.next(product, done.take().as_ref(), None).await?,
-            };
-            if cancel_token.is_cancelled() || Instant::now() >= until {
-                // If there are more tickets, their servers stand for election too.
-                break;
-            }
-            let Some(head) = head else {
-                // The request here has not enqueued its ticket yet, or has just got its answer.
-                if cancel_token.run_until_cancelled(time::sleep(IDLE_POLL_INTERVAL)).await.is_none()
-                {
-                    // Release immediately: the next purchase may want the same lock without
-                    // waiting.
-                    break;
-                }
-                continue;
-            };
-            if generation.as_ref() != Some(&head.ticket.key.generation)
-                && self.stock.generation(product).await? != generation
-            {
-                // A reset has freed the lock, and lowered the bar. Another consumer may be at work.
-                break;
-            }
-            let ttl = ttl_for(head.ticket.delay());
-            if lease.ttl() < ttl {
-                // The lease would not be renewed until the work is done.
-                if let Some(candidate) = self.candidates.lock().get_mut(product) {
-                    candidate.ttl = candidate.ttl.max(ttl);
-                }
-                break;
-            }
-            // The ticket before is removed at the same time, so that this one waits for less.
-            let before = done.take();
-            let sent_at = Instant::now();
-            let (prefetched, served) = tokio::join!(
-                self.tickets.next(product, before.as_ref(), Some(&head)),
-                self.serve(product, lease, &head),
-            );
-            match served {
-                Ok(TicketOutcome::Completed) => done = Some(head),
-                Ok(TicketOutcome::LostLeadership) => break,
-                Err(error) if error.is_crash() => return Err(error),
-                // A write may still land. A newer token must bar it before the next ticket.
-                Err(error) if error.is_unknown() => return Err(error),
-                Err(error) if error.is_transient() => {
-                    self.log_error(product, &error, "could not process a queued order");
-                    time::sleep(RETRY_DELAY).await;
-                }
-                Err(error) => {
-                    self.log_error(product, &error, "the data store rejected a queued order");
-                    self.conclude(&head.ticket, Outcome::Error, ItemResult::default()).await?;
-                    done = Some(head);
+        // Before the limit of renewals: a lease is better released than lost.
+        let until = Instant::now() + ttl * (HOLD_TTLS_MAX / 2);
+        match term::consume(self, product, &mut lease, until, cancel_token).await {
+            Ok(()) => {
+                let release = lease.release().await;
+                self.metrics.leases[release].increment(1);
+                if release != ReleaseOutcome::Unknown {
+                    owner_guard.end();
                 }
             }
-            if let (Some(_), Err(error)) = (&before, &prefetched) {
-                // The answered ticket may still be queued, and its request may delete the answer
-                // once it is fetched again. A new fencing token prevents that: see `ACKNOWLEDGE`.
-                self.log_error(product, error, "could not remove a completed order from the queue");
-                break;
+            // A fault ended it as if its process had died: its lease is not released.
+            Err(error) if error.is_crash() => lease.crash(),
+            Err(error) => {
+                lease.release_in_background(OrphanCause::BackendDown);
+                return Err(error);
             }
-            // If this returns nothing, Redis is queried again.
-            if done.is_some() && sent_at.elapsed() < PREFETCH_TTL {
-                next = prefetched.unwrap_or_default();
-            }
-        }
-        if done.is_some() {
-            self.tickets.next(product, done.as_ref(), None).await?;
         }
         Ok(())
     }
@@ -332,13 +246,13 @@ impl Consumers {
         }
         faults.inject(Step::Read).await?;
         let since_ns = recorder.now();
-        // All questions leave in one message: all other tickets wait meanwhile.
-        let (answer, generation, snapshot) = tokio::try_join!(
+        // Pipelined, because all other tickets wait meanwhile.
+        let (result, generation, snapshot) = tokio::try_join!(
             self.tickets.answer(key),
             self.stock.generation(product),
             self.stock.read(product)
         )?;
-        if answer.is_some() {
+        if result.is_some() {
             // The request has given up, or the ticket was served before.
             return Ok(TicketOutcome::Completed);
         }
@@ -417,7 +331,7 @@ impl Consumers {
         }
     }
 
-    /// Keeps the answer to a ticket that sells nothing.
+    /// Stores the result of a ticket that sells nothing.
     async fn conclude(
         &self,
         ticket: &Ticket,
@@ -426,11 +340,11 @@ impl Consumers {
     ) -> Result<TicketOutcome, BackendError> {
         let order = ticket.key.order.clone();
         let reset = outcome == Outcome::Conflict;
-        let answer = StoredResult { order, outcome, reset, order_id: None, lines: vec![line] };
+        let result = StoredResult { order, outcome, reset, order_id: None, lines: vec![line] };
         let ttl_max = if outcome.is_decided() { Duration::MAX } else { FAILURE_TTL };
         let mut key = ticket.key.clone();
         key.ttl = key.ttl.min(ttl_max);
-        self.stock.conclude(&key, answer).await?;
+        self.stock.conclude(&key, result).await?;
         Ok(TicketOutcome::Completed)
     }
 }
