@@ -37,7 +37,7 @@ const RUNTIME_SHUTDOWN_TIMEOUT: Duration = Duration::from_millis(500);
 pub fn run() -> ExitCode {
     // This fails only if the caller has already fixed the set of strategies.
     locklab_shop::registry::register([]).ok();
-    revision::tell(env!("LOCKLAB_REVISION"));
+    revision::set(env!("LOCKLAB_REVISION"));
     locklab_report::html::set_manual(manual_page);
     // The programs under test inherit the environment, and may need variables such as PGHOST.
     let is_check =

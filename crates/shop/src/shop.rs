@@ -64,7 +64,7 @@ use locklab_locks::{
 /// How long to wait after a lost reply: by then, there is a new connection to the store.
 const RECONNECT_DELAY: Duration = Duration::from_millis(100);
 
-/// Why nothing can be said of a product.
+/// Why a product lookup failed.
 #[derive(Debug, thiserror::Error)]
 pub enum LookupError {
     /// The product was sold from several stores, and the request named none of them.
@@ -84,10 +84,10 @@ pub struct Shop {
     strategies: StrategyMap<StrategyImpl>,
     stocks: Stocks,
     redis: Arc<RedisClient>,
-    lines: LockQueues,
+    fifo_queues: LockQueues,
     attempt_limits: StrategyMap<AttemptLimit>,
     resets: Resets,
-    latest: RecentProducts,
+    recent_products: RecentProducts,
     last_snapshot: SnapshotCache,
     stuck_locks: StuckLocks,
     buyer_locks: BuyerLocks,
@@ -105,17 +105,17 @@ pub struct Shop {
 }
 
 impl Shop {
-    /// Opens the shop with every strategy that can be built from these parts.
+    /// Opens the shop with every strategy that can be built from these dependencies.
     #[must_use]
     pub fn new(dependencies: &Dependencies<'_>) -> Self {
         Self {
             strategies: StrategyMap::from_fn(|strategy| dependencies.build(strategy)),
             redis: Arc::clone(&dependencies.backends.redis),
             stocks: Stocks::new(dependencies.backends, dependencies.history, dependencies.keep),
-            lines: fifo::lines(),
+            fifo_queues: fifo::queues(),
             attempt_limits: StrategyMap::default(),
             resets: Resets::default(),
-            latest: RecentProducts::default(),
+            recent_products: RecentProducts::default(),
             last_snapshot: SnapshotCache::default(),
             stuck_locks: StuckLocks::new(dependencies),
             buyer_locks: BuyerLocks::default(),
@@ -248,7 +248,7 @@ impl Shop {
         recorder.end(&completion_event(&receipt));
         if receipt.outcome.is_decided() && !matches!(receipt.failure, Some(Failure::Absent(_))) {
             for Item { product, .. } in &order.items {
-                self.latest.note_under(Some(strategy), product);
+                self.recent_products.note_under(Some(strategy), product);
             }
         }
         receipt.duration = started.elapsed();
@@ -339,7 +339,7 @@ impl Shop {
         })
     }
 
-    /// The store to look at: that of `strategy`, or else the one from which the product was sold
+    /// The store to read: that of `strategy`, or else the one from which the product was sold
     /// since its last reset. If nothing was sold, it is the first store in which the product is on
     /// sale.
     ///
@@ -398,7 +398,7 @@ impl Shop {
         self.recorder.flush(store).await
     }
 
-    /// Sends what was recorded until now to the stores, also of orders that are still under way.
+    /// Sends what was recorded until now to the stores, also of orders that are still in flight.
     pub async fn flush(&self) {
         self.recorder.flush_all().await;
     }
@@ -411,7 +411,7 @@ fn completion_event(receipt: &Receipt) -> EventKind {
         Some(Failure::Backend { step, error }) if error.is_unknown() || error.is_crash() => {
             EventKind::Unknown { step: *step }
         }
-        // The answer is that of an earlier order with the same key. This order sold nothing.
+        // The result is that of an earlier order with the same key. This order sold nothing.
         _ if receipt.repeated => EventKind::Fail { outcome: Outcome::Conflict },
         _ if receipt.outcome == Outcome::Sold => EventKind::Ok,
         _ => EventKind::Fail { outcome: receipt.outcome },

@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 static REVISION: OnceLock<&'static str> = OnceLock::new();
 
 /// Sets the commit id. Only the first call counts.
-pub fn tell(revision: &'static str) {
+pub fn set(revision: &'static str) {
     REVISION.set(revision).ok();
 }
 
@@ -15,3 +15,7 @@ pub fn tell(revision: &'static str) {
 pub fn get() -> &'static str {
     REVISION.get().copied().unwrap_or("unknown")
 }
+
+// Former names, kept for compatibility. Do not use them in new code.
+#[doc(hidden)]
+pub use self::set as tell;

@@ -10,7 +10,7 @@ use tracing::{Instrument, Span};
 
 use super::{
     attempt_limit,
-    fifo::{LeaseRequirements, LockTurn, TransferableLease},
+    fifo::{LeaseRequirements, QueuePermit, TransferableLease},
     lock_scope,
     locked_purchase::LockedPurchase,
 };
@@ -38,7 +38,7 @@ use locklab_locks::{
 
 /// A lease that an order has just received.
 pub struct NewLease {
-    pub leased: TransferableLease,
+    pub lease: TransferableLease,
     /// When the order requested it, or took it over from the previous holder.
     pub requested_at: Instant,
 }
@@ -50,7 +50,7 @@ type Acquisition = RetryOutcome<NewLease, Failure>;
 #[derive(Default)]
 struct FifoWait {
     /// The head of the queue, if the request has reached it.
-    turn: Option<LockTurn>,
+    fifo_permit: Option<QueuePermit>,
     /// Set if the wait has ended the acquisition, with a handover or a timeout.
     acquisition: Option<Acquisition>,
 }
@@ -140,7 +140,7 @@ impl LockedPurchase<'_> {
     fn group(&self, held: &[ItemLock]) -> Option<Box<Group>> {
         self.shares_session().then(|| {
             let names = self.order.items.iter().map(|item| item.product.clone()).collect();
-            Box::new(Group::new(names, held.first().map(|held| held.leased.lease.token().clone())))
+            Box::new(Group::new(names, held.first().map(|held| held.lease.token().clone())))
         })
     }
 
@@ -150,7 +150,7 @@ impl LockedPurchase<'_> {
     fn leases_outlast_work(&self, held: &[ItemLock]) -> bool {
         let Order { delay, ttl, .. } = *self.order;
         let work = if held.len() > 1 && delay < ttl { delay } else { Duration::ZERO };
-        let is_lost = held.iter().any(|held| held.leased.lease.is_lost());
+        let is_lost = held.iter().any(|held| held.lease.is_lost());
         !is_lost && earliest_expiry(held).is_none_or(|expiry| Instant::now() + work < expiry)
     }
 
@@ -165,7 +165,7 @@ impl LockedPurchase<'_> {
         let product = &order.items[item].product;
         let started = Instant::now();
         let waiter_guard = shop.metrics.presence.wait_under(self.strategy, product);
-        let FifoWait { turn, acquisition } = match self.uses_fifo(group) {
+        let FifoWait { fifo_permit, acquisition } = match self.uses_fifo(group) {
             true => self.wait_in_fifo(item, until).await,
             false => FifoWait::default(),
         };
@@ -175,7 +175,7 @@ impl LockedPurchase<'_> {
         };
         let lease = self.conclude(acquisition, started)?;
         waiter_guard.granted();
-        Some(self.register(item, lease, turn))
+        Some(self.register(item, lease, fifo_permit))
     }
 
     fn uses_fifo(&self, group: Option<&Group>) -> bool {
@@ -189,17 +189,20 @@ impl LockedPurchase<'_> {
     /// Waits for the head of the FIFO queue, and takes over the previous holder's lease if that
     /// holder has left it.
     async fn wait_in_fifo(&self, item: usize, until: Instant) -> FifoWait {
-        let Some(mut turn) = self.turn(item, until).await else {
+        let Some(mut fifo_permit) = self.fifo_permit(item, until).await else {
             let result = self.check_for_outage(item).await.map(|()| None);
-            return FifoWait { turn: None, acquisition: Some(Acquisition { result, retries: 0 }) };
+            return FifoWait {
+                fifo_permit: None,
+                acquisition: Some(Acquisition { result, retries: 0 }),
+            };
         };
-        let handed_over = turn.take().filter(|leased| !leased.lease.is_past_deadline());
-        let acquisition = handed_over.map(|mut leased| {
-            leased.hand_overs += 1;
-            let lease = NewLease { leased, requested_at: Instant::now() };
+        let handed_over = fifo_permit.take().filter(|lease| !lease.is_past_deadline());
+        let acquisition = handed_over.map(|mut lease| {
+            lease.hand_overs += 1;
+            let lease = NewLease { lease, requested_at: Instant::now() };
             Acquisition { result: Ok(Some(lease)), retries: 0 }
         });
-        FifoWait { turn: Some(turn), acquisition }
+        FifoWait { fifo_permit: Some(fifo_permit), acquisition }
     }
 
     /// Fails if the lock service does not respond: then contention did not cause the timeout.
@@ -215,7 +218,7 @@ impl LockedPurchase<'_> {
     }
 
     /// Waits in the FIFO queue until this request may compete for the lock. `None`: timed out.
-    async fn turn(&self, item: usize, until: Instant) -> Option<LockTurn> {
+    async fn fifo_permit(&self, item: usize, until: Instant) -> Option<QueuePermit> {
         let Order { items, ttl, delay, patience: retry_options, .. } = self.order;
         let needs_own = self.order.needs_own_leases();
         // The TTL that the lock would grant, which may be less than the order asks for.
@@ -225,7 +228,7 @@ impl LockedPurchase<'_> {
             needs_own,
         };
         let key = (self.strategy, items[item].product.clone());
-        self.shop.lines.turn(key, requirements, until, &retry_options.gone).await
+        self.shop.fifo_queues.turn(key, requirements, until, &retry_options.gone).await
     }
 
     /// Competes for the lock `name` at the lock service, with the order's retry policy.
@@ -310,16 +313,21 @@ impl LockedPurchase<'_> {
     }
 
     /// Records the order as the owner of a lease, for the history and for `/locks`.
-    pub fn register(&mut self, item: usize, lease: NewLease, turn: Option<LockTurn>) -> ItemLock {
+    pub fn register(
+        &mut self,
+        item: usize,
+        lease: NewLease,
+        fifo_permit: Option<QueuePermit>,
+    ) -> ItemLock {
         let Order { id, items, .. } = self.order;
-        let NewLease { leased, requested_at } = lease;
-        self.recorder.learn(item, &leased.generation);
+        let NewLease { lease, requested_at } = lease;
+        self.recorder.learn(item, &lease.generation);
         let requested_ns = self.recorder.ns(requested_at);
-        note_grant(self.recorder, item, &leased.lease, requested_ns);
+        note_grant(self.recorder, item, &lease, requested_ns);
         let owners = self.shop.recorder.lease_owners();
-        let token = leased.lease.token();
+        let token = lease.token();
         let owner_guard = owners.enter_under(self.strategy, &items[item].product, token, Some(id));
-        ItemLock { leased, turn, owner_guard }
+        ItemLock { lease, fifo_permit, owner_guard }
     }
 }
 
@@ -328,7 +336,7 @@ impl NewLease {
     pub fn new(lease: Box<Lease>, generation: Generation, requested_at: Instant) -> Self {
         let granted = Instant::now();
         Self {
-            leased: TransferableLease { generation, lease, granted, hand_overs: 0 },
+            lease: TransferableLease { generation, inner: lease, granted, hand_overs: 0 },
             requested_at,
         }
     }
@@ -380,13 +388,13 @@ pub fn open_generation(
 
 /// When the first lease expires, among those that are not renewed.
 fn earliest_expiry(held: &[ItemLock]) -> Option<Instant> {
-    held.iter().filter_map(|held| held.leased.lease.fixed_deadline()).min()
+    held.iter().filter_map(|held| held.lease.fixed_deadline()).min()
 }
 
 /// Whether a lease has passed its deadline.
 #[must_use]
 pub fn is_past_deadline(held: &[ItemLock]) -> bool {
-    held.iter().any(|held| held.leased.lease.is_past_deadline())
+    held.iter().any(|held| held.lease.is_past_deadline())
 }
 
 fn attempt_outcome(acquired: &Result<Acquired, BackendError>) -> Attempted {

@@ -148,7 +148,7 @@ impl<'a> LockedPurchase<'a> {
         self.receipt.wait = granted_at - started;
         let held = acquired?;
         self.receipt.degraded =
-            held.iter().find_map(|held| held.leased.lease.degraded_reason()).map(str::to_owned);
+            held.iter().find_map(|held| held.lease.degraded_reason()).map(str::to_owned);
         self.receipt.lock_acquired = self.receipt.degraded.is_none();
         Some(Locks { held, granted_at, paused_before: self.order.faults.paused() })
     }
@@ -200,16 +200,16 @@ impl<'a> LockedPurchase<'a> {
     async fn register_fencing_tokens(&mut self, held: &[ItemLock]) -> Result<(), Failure> {
         let Order { items, faults, .. } = self.order;
         for (item, held) in held.iter().enumerate() {
-            let Some(token) = held.leased.lease.fencing_token() else { continue };
+            let Some(token) = held.lease.fencing_token() else { continue };
             self.receipt.lines[item].fencing_token = Some(token);
-            if held.leased.hand_overs > 0 {
+            if held.lease.hand_overs > 0 {
                 // The previous holder had the same lease, and has already registered its fencing
                 // token.
                 continue;
             }
             faults.inject(Step::RaiseBar).await.map_err(failed_at(Step::RaiseBar))?;
             let product = &items[item].product;
-            let generation = &held.leased.generation;
+            let generation = &held.lease.generation;
             let is_accepted =
                 self.stock.register_token_under(self.strategy, product, generation, token).await;
             if !faults.reply(Step::RaiseBar, is_accepted).map_err(failed_at(Step::RaiseBar))? {
@@ -227,7 +227,7 @@ impl<'a> LockedPurchase<'a> {
         }
         let started = Instant::now();
         let work = Receipt::work(self.order.delay);
-        let lost = held.iter().filter_map(|held| held.leased.lease.lost()).map(Box::pin);
+        let lost = held.iter().filter_map(|held| held.lease.lost()).map(Box::pin);
         let lost: Vec<_> = lost.collect();
         let lost = async {
             match lost.is_empty() {
@@ -235,7 +235,7 @@ impl<'a> LockedPurchase<'a> {
                 false => drop(select_all(lost).await),
             }
         };
-        let expiry = held.iter().filter_map(|held| held.leased.lease.fixed_deadline()).min();
+        let expiry = held.iter().filter_map(|held| held.lease.fixed_deadline()).min();
         tokio::pin!(work, lost);
         let mut watches_expiry = expiry.is_some();
         loop {
@@ -262,17 +262,17 @@ impl<'a> LockedPurchase<'a> {
         let Order { id, items, key, faults, .. } = self.order;
         faults.inject(Step::Write).await?;
         if let Some(key) = key
-            && held[key.item].leased.generation != key.generation
+            && held[key.item].lease.generation != key.generation
         {
             return Ok(WriteOutcome::Reset);
         }
         for held in held.iter_mut() {
-            held.leased.lease.write_begins();
+            held.lease.write_begins();
         }
         let mut sales = Vec::with_capacity(items.len());
         let items = items.iter().zip(&self.receipt.lines);
         for ((Item { product, quantity }, line), held) in items.zip(&*held) {
-            let generation = &held.leased.generation;
+            let generation = &held.lease.generation;
             let quantity = *quantity;
             // The stock of every item was read by now.
             let read = line.stock_before.unwrap_or_default();
@@ -283,7 +283,7 @@ impl<'a> LockedPurchase<'a> {
         let written = faults.reply(Step::Write, written);
         if !written.as_ref().is_err_and(BackendError::is_unknown) {
             for held in held {
-                held.leased.lease.write_ended();
+                held.lease.write_ended();
             }
         }
         written
@@ -292,8 +292,8 @@ impl<'a> LockedPurchase<'a> {
 
 /// Whether all locks are still held, as far as can be known.
 async fn confirm_all_held(held: &[ItemLock]) -> bool {
-    for ItemLock { leased, .. } in held {
-        if leased.lease.is_lost() || !leased.lease.confirm().await {
+    for ItemLock { lease, .. } in held {
+        if lease.is_lost() || !lease.confirm().await {
             return false;
         }
     }

@@ -1,5 +1,7 @@
 //! The in-process FIFO queue of waiters (`retry=fifo`), and lease hand-over from one to the next.
 
+use std::ops::{Deref, DerefMut};
+
 use tokio::time::{Duration, Instant};
 
 use crate::{product::Product, stock::ledger::Generation, strategy_key::StrategyKey};
@@ -14,7 +16,7 @@ pub const HAND_OVERS_MAX: u32 = 16;
 /// The FIFO queues of this server, one for each strategy and product.
 pub type LockQueues = FifoQueues<(StrategyKey, Product), LeaseRequirements, TransferableLease>;
 /// The permit of the waiter at the head of the queue.
-pub type LockTurn = FifoPermit<(StrategyKey, Product), LeaseRequirements, TransferableLease>;
+pub type QueuePermit = FifoPermit<(StrategyKey, Product), LeaseRequirements, TransferableLease>;
 
 /// What the next waiter needs of a lease.
 pub struct LeaseRequirements {
@@ -32,23 +34,37 @@ pub struct TransferableLease {
     pub generation: Generation,
     /// The lease that is handed over. It stays in its box, because every future that it passes
     /// through has room for it, and copies it.
-    pub lease: Box<Lease>,
+    pub inner: Box<Lease>,
     /// When the lock service granted the lease to its first holder.
     pub granted: Instant,
     /// How often the lease was handed over so far.
     pub hand_overs: u32,
 }
 
+impl Deref for TransferableLease {
+    type Target = Lease;
+
+    fn deref(&self) -> &Lease {
+        &self.inner
+    }
+}
+
+impl DerefMut for TransferableLease {
+    fn deref_mut(&mut self) -> &mut Lease {
+        &mut self.inner
+    }
+}
+
 /// Creates empty queues.
 #[must_use]
-pub fn lines() -> LockQueues {
+pub fn queues() -> LockQueues {
     FifoQueues::new(can_hand_over)
 }
 
 /// Whether the next waiter can take over a lease: it is not lost, and enough of its time is left
 /// for the waiter's work and half of its TTL.
-fn can_hand_over(leased: &TransferableLease, requirements: &LeaseRequirements) -> bool {
-    let TransferableLease { lease, granted, hand_overs, .. } = leased;
+fn can_hand_over(lease: &TransferableLease, requirements: &LeaseRequirements) -> bool {
+    let TransferableLease { granted, hand_overs, .. } = lease;
     // A lease that is not renewed must last for the work as well. A renewed lease must instead be
     // far from the time after which it is no longer renewed.
     let work = lease.fixed_deadline().map_or(Duration::ZERO, |_| requirements.delay);
@@ -116,7 +132,7 @@ mod tests {
     }
 
     /// A lease of ten seconds, granted just now.
-    async fn leased(lock: Stub, hand_overs: u32) -> TransferableLease {
+    async fn lease(lock: Stub, hand_overs: u32) -> TransferableLease {
         let (releases, _) = release::channel();
         let manager = LockManager::without_metrics(lock, releases);
         let product = Product::default();
@@ -125,7 +141,7 @@ mod tests {
         let acquired = manager.acquire(&product, &options, &retry_options).await;
         let Acquired::Lease(lease) = acquired.unwrap() else { panic!("it grants everything") };
         let generation = Generation("1".to_owned());
-        TransferableLease { generation, lease, granted: Instant::now(), hand_overs }
+        TransferableLease { generation, inner: lease, granted: Instant::now(), hand_overs }
     }
 
     const REQUIREMENTS: LeaseRequirements =
@@ -133,10 +149,10 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_lease_is_handed_over_sixteen_times() {
-        assert!(can_hand_over(&leased(Stub::Fixed, 15).await, &REQUIREMENTS));
-        assert!(!can_hand_over(&leased(Stub::Fixed, 16).await, &REQUIREMENTS));
+        assert!(can_hand_over(&lease(Stub::Fixed, 15).await, &REQUIREMENTS));
+        assert!(!can_hand_over(&lease(Stub::Fixed, 16).await, &REQUIREMENTS));
         assert!(!can_hand_over(
-            &leased(Stub::Fixed, 0).await,
+            &lease(Stub::Fixed, 0).await,
             &LeaseRequirements { needs_own: true, ..REQUIREMENTS }
         ));
     }
@@ -144,7 +160,7 @@ mod tests {
     /// The next waiter could do nothing with it, and would have to queue again.
     #[tokio::test(start_paused = true)]
     async fn a_lost_lease_is_not_handed_over() {
-        let lost = leased(Stub::Lost, 0).await;
+        let lost = lease(Stub::Lost, 0).await;
         assert!(can_hand_over(&lost, &REQUIREMENTS));
         time::sleep(4 * SECOND).await;
         assert!(!can_hand_over(&lost, &REQUIREMENTS), "though its deadline is six seconds away");
@@ -152,8 +168,8 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn hand_over_needs_enough_remaining_ttl() {
-        let fixed = leased(Stub::Fixed, 0).await;
-        let renewed = leased(Stub::Renewed, 0).await;
+        let fixed = lease(Stub::Fixed, 0).await;
+        let renewed = lease(Stub::Renewed, 0).await;
         assert!(can_hand_over(&fixed, &LeaseRequirements { delay: 5 * SECOND, ..REQUIREMENTS }));
         assert!(
             !can_hand_over(&fixed, &LeaseRequirements { delay: 6 * SECOND, ..REQUIREMENTS }),

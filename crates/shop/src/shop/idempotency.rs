@@ -73,9 +73,9 @@ impl Shop {
                     order.key = Some(key);
                     self.execute(strategy, order).await
                 }
-                Ok((key, Some(answer))) => {
+                Ok((key, Some(result))) => {
                     let mut receipt = Receipt::blank(order.items.len());
-                    receipt.repeat(answer, Some(&key));
+                    receipt.repeat(result, Some(&key));
                     receipt
                 }
                 Err(failure) => {
@@ -156,10 +156,10 @@ async fn begin(
         };
         match state {
             IdempotencyState::First => return Ok((key, None)),
-            IdempotencyState::Answered(answer) if key.is_answered_by(&answer) => {
-                return Ok((key, Some(answer)));
+            IdempotencyState::Answered(result) if key.is_answered_by(&result) => {
+                return Ok((key, Some(result)));
             }
-            IdempotencyState::Answered(answer) => return Err(Failure::KeyReused(answer.order)),
+            IdempotencyState::Answered(result) => return Err(Failure::KeyReused(result.order)),
             IdempotencyState::UnderWay => {}
         }
         back_off(order, deadline, &mut backoff).await?;
@@ -213,15 +213,15 @@ async fn end(
         stock.abandon(key).await.ok();
         return Ok(());
     }
-    let answer = StoredResult {
+    let result = StoredResult {
         order: key.order.clone(),
         outcome: receipt.outcome,
         reset: matches!(receipt.failure, Some(Failure::Reset)),
         order_id: None,
         lines: receipt.lines.clone(),
     };
-    let stored = stock.conclude(key, answer.clone()).await?;
-    if stored != answer {
+    let stored = stock.conclude(key, result.clone()).await?;
+    if stored != result {
         receipt.repeat(stored, Some(key));
     }
     Ok(())

@@ -178,11 +178,11 @@ impl Shop {
             if let Some(snapshot) = last.as_ref().filter(|snapshot| snapshot.asked >= asked) {
                 return Arc::clone(snapshot);
             }
-            // Products with a request in flight come first: `latest` lists one only after its
+            // Products with a request in flight come first: one becomes recent only after its
             // request ends.
             let mut now = self.metrics.presence.products();
             now.extend(self.buyer_locks.all().into_iter().flat_map(|buyer| buyer.products));
-            let recent = self.latest.all().into_iter().map(|it| it.product);
+            let recent = self.recent_products.all().into_iter().map(|it| it.product);
             let recent = recent.filter(|product| !now.contains(product));
             let snapshot =
                 Arc::new(self.snapshot(now.iter().cloned().chain(recent).collect()).await);

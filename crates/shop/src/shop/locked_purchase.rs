@@ -6,7 +6,7 @@ use crate::{
     outcome::Violation,
     shop::{
         Shop,
-        fifo::{LockTurn, TransferableLease},
+        fifo::{QueuePermit, TransferableLease},
         metrics::LockMetrics,
     },
     stock::{Stock, sql::SqlStock},
@@ -42,9 +42,9 @@ impl LockedPurchase<'_> {
 /// The lock of one item, while the order holds it.
 pub struct ItemLock {
     /// The lease, which may be handed over.
-    pub leased: TransferableLease,
+    pub lease: TransferableLease,
     /// The head of the FIFO queue. Dropping it admits the next waiter.
-    pub turn: Option<LockTurn>,
+    pub fifo_permit: Option<QueuePermit>,
     /// Registers this order as the lease's owner, after a grant or a handover.
     pub owner_guard: LeaseOwnerGuard,
 }

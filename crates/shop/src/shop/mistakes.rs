@@ -302,10 +302,10 @@ impl LockedPurchase<'_> {
 }
 
 fn is_placeholder(lock: &ItemLock) -> bool {
-    let lease = &lock.leased.lease;
+    let lease = &lock.lease;
     lease.excludes_nobody() && lease.degraded_reason().is_none()
 }
 
 fn generations_of(locks: &Locks) -> Vec<Generation> {
-    locks.held.iter().map(|lock| lock.leased.generation.clone()).collect()
+    locks.held.iter().map(|lock| lock.lease.generation.clone()).collect()
 }

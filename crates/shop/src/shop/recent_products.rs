@@ -111,14 +111,14 @@ impl Shop {
     /// The products most recently requested or reset on this instance, newest first.
     #[must_use]
     pub fn latest(&self) -> Vec<RecentProduct> {
-        self.latest.all()
+        self.recent_products.all()
     }
 
     /// Like [`Self::latest`], for any strategy. Internal to Locklab.
     #[doc(hidden)]
     #[must_use]
     pub fn list_products(&self) -> Vec<ListedProduct> {
-        self.latest.list()
+        self.recent_products.list()
     }
 
     /// Periodically refreshes the expiry of requested products: 8 times per expiry period, or per
@@ -132,7 +132,9 @@ impl Shop {
             loop {
                 time::sleep(self.keep.min(KEEP_MIN) / REFRESHES_PER_EXPIRY).await;
                 // Newcomers buy the default product, so it is always kept.
-                pending.extend(self.latest.take_pending().into_iter().chain([Product::default()]));
+                pending.extend(
+                    self.recent_products.take_pending().into_iter().chain([Product::default()]),
+                );
                 let products: Vec<Product> = pending.iter().cloned().collect();
                 let mut all_refreshed = true;
                 for (_, stock) in self.stocks.all() {

@@ -6,7 +6,7 @@ use tokio::time::{self, Duration, Instant};
 use tracing::Instrument;
 
 use super::{
-    fifo::{HAND_OVERS_MAX, TransferableLease},
+    fifo::{HAND_OVERS_MAX, QueuePermit, TransferableLease},
     locked_purchase::{ItemLock, LockedPurchase},
 };
 use crate::{
@@ -26,87 +26,126 @@ const YIELD_MAX: Duration = Duration::from_millis(100);
 /// How often to poll whether the lock has been acquired.
 const YIELD_STEP: Duration = Duration::from_millis(2);
 
+/// How a lease ends.
+enum LeaseEnd {
+    /// The purchase has crashed, so the lease is left to expire.
+    Crash,
+    /// A backend has just failed, so the request does not wait for the release.
+    Outage,
+    /// The next waiter in the FIFO queue takes the lease over.
+    Handover,
+    Release,
+}
+
 impl LockedPurchase<'_> {
-    /// Ends all leases in reverse order: hands each over to the next waiter, or releases it.
+    /// Ends all leases, in the reverse order of their acquisition.
     pub async fn release_all(&mut self, held: Vec<ItemLock>) {
-        let has_crashed = self.receipt.has_crashed();
-        for (item, ItemLock { leased, turn, owner_guard }) in held.into_iter().enumerate().rev() {
-            let is_expired = leased.lease.is_past_deadline();
-            self.receipt.renewals += leased.lease.renewals();
-            let strategy = self.strategy;
-            let product = &self.order.items[item].product;
-            if has_crashed {
-                leased.lease.crash();
-                continue;
-            }
-            if self.receipt.outcome == Outcome::Unavailable {
-                // The backend has just failed, so the request leaves the lease to the release task.
-                let mut lease = leased.lease;
-                let since_ns = self.recorder.now();
-                lease.release_in_background(OrphanCause::BackendDown);
-                let how = UNKNOWN.to_owned();
-                self.recorder.note(item, EventKind::Released { since_ns, until_ns: None, how });
-                continue;
-            }
-            if is_expired {
-                self.violate(Violation::Release);
-            }
-            if !leased.lease.excludes_nobody() {
-                self.shop.metrics.presence.free_under(strategy, product);
-            }
-            let may_hand_over = turn.is_some()
-                && self.may_hand_over()
-                && self.is_current_generation(item, &leased).await
-                && !owner_guard.was_forced();
-            let ttl = leased.lease.fixed_deadline().map(|_| leased.lease.ttl());
-            let now = Instant::now();
-            let since = owner_guard.since;
-            let age = now - leased.granted;
-            let since_ns = self.recorder.ns(now);
-            let until_ns = leased.lease.deadline().map(|deadline| self.recorder.ns(deadline));
-            let (leased, turn) = match turn {
-                Some(turn) if may_hand_over => match turn.hand_over(leased) {
-                    Ok(()) => {
-                        owner_guard.end();
-                        self.metrics.hand_overs.increment(1);
-                        self.metrics.hold.record(since.elapsed());
-                        let how = HANDED_OVER.to_owned();
-                        self.recorder.note(item, EventKind::Released { since_ns, until_ns, how });
-                        continue;
+        for (item, lock) in held.into_iter().enumerate().rev() {
+            self.receipt.renewals += lock.lease.renewals();
+            match self.prepare_end(item, &lock).await {
+                LeaseEnd::Crash => lock.lease.inner.crash(),
+                LeaseEnd::Outage => self.release_in_background(item, lock),
+                LeaseEnd::Handover => {
+                    if let Some(unwanted) = self.hand_over(item, lock) {
+                        self.release(item, unwanted).await;
                     }
-                    Err((turn, leased)) => (leased, Some(turn)),
-                },
-                turn => (leased, turn),
-            };
-            // If the lock service has a queue, other instances' waiters are ahead of our next
-            // waiter anyway.
-            let is_hand_over_limit =
-                leased.hand_overs >= HAND_OVERS_MAX && !self.manager.lock().has_queue();
-            let released = pin!(leased.lease.release());
-            let release = released.instrument(span::release(product)).await;
-            if release != ReleaseOutcome::Unknown {
-                owner_guard.end();
+                }
+                LeaseEnd::Release => self.release(item, lock).await,
             }
-            if let Some(turn) = turn {
-                // The turn is passed on only after the release: before, the next waiter would find
-                // the lock taken.
-                let lock = Arc::clone(self.manager.lock());
-                let product = product.clone();
-                tokio::spawn(async move {
-                    if is_hand_over_limit {
-                        yield_to_others(&*lock, &product).await;
-                    }
-                    drop(turn);
-                });
-            }
-            self.metrics.releases[release].increment(1);
-            self.metrics.hold.record(since.elapsed());
-            if let Some(ttl) = ttl {
-                self.metrics.hold_ttl_ratio.record(age.as_secs_f64() / ttl.as_secs_f64());
-            }
-            let how = <&str>::from(release).to_owned();
-            self.recorder.note(item, EventKind::Released { since_ns, until_ns, how });
         }
+    }
+
+    /// Decides how a lease ends. If it ends normally, records an expiry, and starts the clock for
+    /// the handoff latency.
+    async fn prepare_end(&mut self, item: usize, lock: &ItemLock) -> LeaseEnd {
+        let ItemLock { lease, fifo_permit, owner_guard } = lock;
+        if self.receipt.has_crashed() {
+            return LeaseEnd::Crash;
+        }
+        if self.receipt.outcome == Outcome::Unavailable {
+            return LeaseEnd::Outage;
+        }
+        if lease.is_past_deadline() {
+            self.violate(Violation::Release);
+        }
+        if !lease.excludes_nobody() {
+            self.shop.metrics.presence.free_under(self.strategy, &self.order.items[item].product);
+        }
+        let may_hand_over = fifo_permit.is_some()
+            && self.may_hand_over()
+            && self.is_current_generation(item, lease).await
+            && !owner_guard.was_forced();
+        if may_hand_over { LeaseEnd::Handover } else { LeaseEnd::Release }
+    }
+
+    /// Leaves the lease to the release task, which retries until the backend is back.
+    fn release_in_background(&mut self, item: usize, mut lock: ItemLock) {
+        let since_ns = self.recorder.now();
+        lock.lease.release_in_background(OrphanCause::BackendDown);
+        let how = UNKNOWN.to_owned();
+        self.recorder.note(item, EventKind::Released { since_ns, until_ns: None, how });
+    }
+
+    /// Passes the lease to the next waiter. Returns the lock if no waiter can use it.
+    fn hand_over(&mut self, item: usize, lock: ItemLock) -> Option<ItemLock> {
+        let ItemLock { lease, fifo_permit: Some(permit), owner_guard } = lock else {
+            return Some(lock);
+        };
+        let since_ns = self.recorder.now();
+        let until_ns = lease.deadline().map(|deadline| self.recorder.ns(deadline));
+        if let Err((permit, lease)) = permit.hand_over(lease) {
+            return Some(ItemLock { lease, fifo_permit: Some(permit), owner_guard });
+        }
+        self.metrics.hand_overs.increment(1);
+        self.metrics.hold.record(owner_guard.since.elapsed());
+        owner_guard.end();
+        let how = HANDED_OVER.to_owned();
+        self.recorder.note(item, EventKind::Released { since_ns, until_ns, how });
+        None
+    }
+
+    /// Releases the lease at the lock service, and then admits the next waiter of the FIFO queue.
+    async fn release(&mut self, item: usize, lock: ItemLock) {
+        let ItemLock { lease, fifo_permit, owner_guard } = lock;
+        let product = &self.order.items[item].product;
+        let now = Instant::now();
+        let since_ns = self.recorder.ns(now);
+        let until_ns = lease.deadline().map(|deadline| self.recorder.ns(deadline));
+        let age = now - lease.granted;
+        let ttl_ratio =
+            lease.fixed_deadline().map(|_| age.as_secs_f64() / lease.ttl().as_secs_f64());
+
+        // Pinned, so that it is not copied into the span.
+        let outcome = pin!(lease.inner.release());
+        let outcome = outcome.instrument(span::release(product)).await;
+
+        self.metrics.releases[outcome].increment(1);
+        self.metrics.hold.record(owner_guard.since.elapsed());
+        if let Some(ratio) = ttl_ratio {
+            self.metrics.hold_ttl_ratio.record(ratio);
+        }
+        if outcome != ReleaseOutcome::Unknown {
+            owner_guard.end();
+        }
+        if let Some(permit) = fifo_permit {
+            self.admit_next_waiter(product, permit, lease.hand_overs);
+        }
+        let how = <&str>::from(outcome).to_owned();
+        self.recorder.note(item, EventKind::Released { since_ns, until_ns, how });
+    }
+
+    /// Drops the permit in a task, because other instances go first after a full run of handovers.
+    fn admit_next_waiter(&self, product: &Product, permit: QueuePermit, hand_overs: u32) {
+        let lock = Arc::clone(self.manager.lock());
+        // If the lock service has a queue, their waiters are ahead of ours anyway.
+        let must_yield = hand_overs >= HAND_OVERS_MAX && !lock.has_queue();
+        let product = product.clone();
+        tokio::spawn(async move {
+            if must_yield {
+                yield_to_others(&*lock, &product).await;
+            }
+            drop(permit);
+        });
     }
 
     /// Whether the next waiter can use the leases as if they were new: every command under them was
@@ -122,8 +161,8 @@ impl LockedPurchase<'_> {
     /// which may have come after the reset, could sell nothing under it. A sale has just shown
     /// this. Where no unit was left, the store is not queried: the whole queue would wait for the
     /// replies.
-    async fn is_current_generation(&self, item: usize, leased: &TransferableLease) -> bool {
-        let is_same = |now: Option<Generation>| now.as_ref() == Some(&leased.generation);
+    async fn is_current_generation(&self, item: usize, lease: &TransferableLease) -> bool {
+        let is_same = |now: Option<Generation>| now.as_ref() == Some(&lease.generation);
         self.receipt.outcome == Outcome::Sold
             || self.receipt.lines[item].stock_before <= Some(0)
             || self.stock.generation(&self.order.items[item].product).await.is_ok_and(is_same)

@@ -205,7 +205,7 @@ impl Shop {
                 warn_if_still_held(id, &**lock, product, &owner).await;
             }
         }
-        self.latest.note(product, None);
+        self.recent_products.note(product, None);
         self.metrics.reset();
         match evict_error {
             Some(error) => Err(ResetError::Lock(error)),

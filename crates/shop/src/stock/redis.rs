@@ -236,6 +236,7 @@ impl Stock for RedisStock {
         self.write_sales(Some(strategy), sales, key).await
     }
 
+    // The released name for registering a fencing token.
     async fn raise_bar(
         &self,
         product: &Product,
