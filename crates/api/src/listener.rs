@@ -1,5 +1,16 @@
 //! The accept loop, with what `axum::serve` lacks: a connection limit, eviction of idle
 //! connections, and timeouts for slow clients.
+//!
+//! # Shutdown
+//!
+//! Shutdown has three phases, and a cancellation token starts each:
+//!
+//! 1. The caller cancels `stop`. The listener accepts its backlog, and closes. Every response from
+//!    then on has `Connection: close`, so active clients disconnect by themselves.
+//! 2. `close_idle` follows after a grace period for requests in transit. Idle connections close at
+//!    once, and the others after their response.
+//! 3. `close_all` follows at the drain deadline, and drops the remaining connections without a
+//!    response. Each connection watches its own child of that token, which an eviction cancels too.
 
 use std::{
     collections::BTreeMap,
@@ -96,14 +107,7 @@ pub async fn serve(
     for client in drain_backlog(listener) {
         connections.spawn_connection(&service, client);
     }
-    let deadline = Instant::now() + drain;
-    connections.tasks.close();
-    let grace = SHUTDOWN_GRACE.min(drain / 2);
-    time::timeout(grace, connections.tasks.wait()).await.ok();
-    connections.close_idle.cancel();
-    let finished = time::timeout_at(deadline, connections.tasks.wait()).await.is_ok();
-    connections.close_all.cancel();
-    (finished, deadline)
+    connections.drain(drain).await
 }
 
 /// Allows one log line a second. Without file descriptors, each eviction lets one `accept` succeed,
@@ -142,11 +146,9 @@ struct Connections {
     open: Mutex<OpenConnections>,
     /// One task per connection.
     tasks: TaskTracker,
-    /// Cancelled when clients are to send no more requests.
+    // The three phases of a shutdown: see the top of this file.
     stop: CancellationToken,
-    /// Cancelled when idle connections are closed.
     close_idle: CancellationToken,
-    /// Cancelled when all connections are closed.
     close_all: CancellationToken,
 }
 
@@ -168,6 +170,17 @@ impl Connections {
         let open = Mutex::default();
         let tasks = TaskTracker::new();
         Self { max, since: Instant::now(), open, tasks, stop, close_idle, close_all }
+    }
+
+    /// Runs the last two phases of a shutdown. Returns what [`serve`] does.
+    async fn drain(&self, timeout: Duration) -> (bool, Instant) {
+        let deadline = Instant::now() + timeout;
+        self.tasks.close();
+        time::timeout(SHUTDOWN_GRACE.min(timeout / 2), self.tasks.wait()).await.ok();
+        self.close_idle.cancel();
+        let finished = time::timeout_at(deadline, self.tasks.wait()).await.is_ok();
+        self.close_all.cancel();
+        (finished, deadline)
     }
 
     /// Spawns a task for a connection, if the limit allows.

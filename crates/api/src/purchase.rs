@@ -32,7 +32,7 @@ use self::{
     response::{PurchaseReply, server_timing, status},
 };
 use crate::{
-    limits::in_flight::ClientGuard,
+    limits::in_flight::{ClientGuard, InFlightPermit},
     middleware::{metrics::Shed, security::require_admin},
     request::{
         client::Client,
@@ -161,17 +161,22 @@ pub async fn purchase_by_url(
     purchase(state, request).await
 }
 
-/// The handler's view of a purchase in flight. It is dropped if the client disconnects, which
-/// cancels a purchase that is still waiting for its lock.
+/// The handler's view of a purchase in flight.
+///
+/// If the client disconnects, hyper drops the handler and this with it. The purchase runs in its own
+/// task, so that this cannot interrupt a critical section. The guards tell it of the disconnect.
 struct InFlightPurchase {
     strategy: StrategyKey,
     product: Product,
     purchase: JoinHandle<Result<Response, Problem>>,
-    _client_guards: (DropGuard, ClientGuard),
+    /// Ends the purchase's wait for a lock.
+    _cancel_guard: DropGuard,
+    /// Lets the limiter abort the purchase if a connected client needs its permit.
+    _client_guard: ClientGuard,
 }
 
-/// Spawns the purchase, so that dropping the handler cannot interrupt its critical section. The
-/// request is not retained, because thousands of purchases may wait for a lock.
+/// Parses a request, and spawns its purchase unless the server sheds it. The request is not
+/// retained, because thousands of purchases may wait for a lock.
 async fn spawn_purchase(
     app: &Arc<ApiState>,
     request: Request<Body>,
@@ -180,76 +185,55 @@ async fn spawn_purchase(
     let ticket = app.pacer.admit().await;
     let (parts, body) = request.into_parts();
     let mut fields = Fields::read(&parts, body, PurchaseParameters::ALL).await?;
-    let headers = &parts.headers;
-    let mut purchase_request = PurchaseRequest::read(app, headers, &mut fields)?;
-    let idempotency_key: Option<IdempotencyKey> = header(headers, IDEMPOTENCY_KEY, KEY_VALID)?;
-    if app.draining.is_cancelled() {
-        app.http.shed[Shed::Draining].increment(1);
-        return Err(Problem::draining("the server is shutting down; try another instance"));
-    }
-    let address = parts.extensions.get::<Client>().map(|client| client.address);
-    let Some(permit) = app.limiter.take(address) else {
-        app.http.shed[Shed::Overload].increment(1);
-        app.rejection_delay.wait().await;
-        return Err(Problem::overload("too many purchases in flight; retry later"));
-    };
-    let method = parts.method.as_str();
-    let parent = span::parent(&HeaderExtractor(headers));
-    let strategy = purchase_request.strategy;
-    let span = span::purchase_under(strategy, &purchase_request.order, method, parent);
+    let request = PurchaseRequest::read(app, &parts.headers, &mut fields)?;
+    let permit = admit(app, parts.extensions.get()).await?;
+
+    let PurchaseRequest { strategy, ref order, .. } = request;
+    let parent = span::parent(&HeaderExtractor(&parts.headers));
+    let span = span::purchase_under(strategy, order, parts.method.as_str(), parent);
+    let product = order.items[0].product.clone();
+    let cancel_guard = order.patience.gone.clone().drop_guard();
     let client_guard = permit.awaited();
-    let product = purchase_request.order.items[0].product.clone();
-    let cancel_guard = purchase_request.order.patience.gone.clone().drop_guard();
-    let task_app = Arc::clone(app);
-    let in_flight = GaugeGuard::one(app.http.in_flight.clone());
-    let span_guard = span::Unanswered;
-    let purchase = async move {
-        let receipt = match idempotency_key {
-            Some(idempotency_key) => {
-                task_app
-                    .shop
-                    .purchase_idempotent_under(
-                        strategy,
-                        &mut purchase_request.order,
-                        idempotency_key,
-                    )
-                    .await
-            }
-            None => task_app.shop.purchase_under(strategy, &purchase_request.order).await,
-        };
-        task_app.log.note_under(strategy, &purchase_request.order, &receipt);
-        span::end(&receipt);
-        drop((in_flight, permit));
-        let reply = purchase_request.reply(&task_app, receipt);
-        match &reply {
-            Ok(response) => span_guard.answer(response.status().as_u16(), ""),
-            Err(problem) => span_guard.answer(problem.status().as_u16(), &problem.detail),
-        }
-        reply
-    };
-    let purchase = app.purchases.spawn(ticket.scope(purchase.instrument(span)));
+    let task = request.execute(Arc::clone(app), permit).instrument(span);
+    let purchase = app.purchases.spawn(ticket.scope(task));
     client_guard.set_abort_handle(purchase.abort_handle());
     Ok(InFlightPurchase {
         strategy,
         product,
         purchase,
-        _client_guards: (cancel_guard, client_guard),
+        _cancel_guard: cancel_guard,
+        _client_guard: client_guard,
     })
+}
+
+/// Takes a permit for one more purchase, unless the server is shutting down or at its limit.
+async fn admit(app: &ApiState, client: Option<&Client>) -> Result<InFlightPermit, Problem> {
+    if app.draining.is_cancelled() {
+        app.http.shed[Shed::Draining].increment(1);
+        return Err(Problem::draining("the server is shutting down; try another instance"));
+    }
+    let Some(permit) = app.limiter.take(client.map(|client| client.address)) else {
+        app.http.shed[Shed::Overload].increment(1);
+        app.rejection_delay.wait().await;
+        return Err(Problem::overload("too many purchases in flight; retry later"));
+    };
+    Ok(permit)
 }
 
 /// A parsed purchase request.
 struct PurchaseRequest {
     strategy: StrategyKey,
     order: Order,
+    idempotency_key: Option<IdempotencyKey>,
     is_cart: bool,
     strict: bool,
     /// The durations that were given without a unit, each with the unit that was assumed.
-    understood: Option<BTreeMap<&'static str, String>>,
+    assumed_units: Option<BTreeMap<&'static str, String>>,
 }
 
 impl PurchaseRequest {
     fn read(app: &ApiState, headers: &HeaderMap, fields: &mut Fields) -> Result<Self, Problem> {
-        let understood = understood(fields);
+        let assumed_units = assumed_units(fields);
         let strategy = fields.take_or_default(&LOCK)?;
         // The only null that is not absent: `JSON.stringify` turns NaN into null, and a failed
         // calculation must not buy one unit.
@@ -273,7 +257,35 @@ impl PurchaseRequest {
             faults: faults(fields, app, headers, strategy)?,
         };
         let strict = fields.take_or_default(&STRICT)?;
-        Ok(Self { strategy, order, is_cart, strict, understood })
+        let idempotency_key = header(headers, IDEMPOTENCY_KEY, KEY_VALID)?;
+        Ok(Self { strategy, order, idempotency_key, is_cart, strict, assumed_units })
+    }
+
+    /// Returns the task that runs the purchase. Its guards are created first, so that the gauge and
+    /// the span are right even if the task is aborted before it starts.
+    fn execute(
+        mut self,
+        app: Arc<ApiState>,
+        permit: InFlightPermit,
+    ) -> impl Future<Output = Result<Response, Problem>> {
+        let gauge_guard = GaugeGuard::one(app.http.in_flight.clone());
+        let span_guard = span::Unanswered;
+        async move {
+            let Self { strategy, ref mut order, .. } = self;
+            let receipt = match self.idempotency_key.take() {
+                Some(key) => app.shop.purchase_idempotent_under(strategy, order, key).await,
+                None => app.shop.purchase_under(strategy, order).await,
+            };
+            app.log.note_under(strategy, order, &receipt);
+            span::end(&receipt);
+            drop((gauge_guard, permit));
+            let reply = self.reply(&app, receipt);
+            match &reply {
+                Ok(response) => span_guard.answer(response.status().as_u16(), ""),
+                Err(problem) => span_guard.answer(problem.status().as_u16(), &problem.detail),
+            }
+            reply
+        }
     }
 
     /// Builds the response from the order's receipt.
@@ -293,7 +305,7 @@ impl PurchaseRequest {
         let timing = server_timing(&receipt);
         let mut reply = PurchaseReply::new(self.strategy, &self.order, self.is_cart, receipt);
         reply.contended = contended;
-        reply.understood = self.understood;
+        reply.understood = self.assumed_units;
         let mut response = (status, Json(reply)).into_response();
         if is_replayed {
             let replayed = HeaderValue::from_static("true");
@@ -307,7 +319,7 @@ impl PurchaseRequest {
 }
 
 /// The durations that were given without a unit, each with the unit that was assumed.
-fn understood(fields: &Fields) -> Option<BTreeMap<&'static str, String>> {
+fn assumed_units(fields: &Fields) -> Option<BTreeMap<&'static str, String>> {
     let names = [DELAY.name, TTL.name, WAIT.name, BASE.name, CAP.name];
     let assumed_units = names.into_iter().filter_map(|name| {
         let unit = if name == DELAY.name { "us" } else { "ms" };
