@@ -69,7 +69,7 @@ use crate::{
 /// Maximum connections for transactions. Callers wait when all are in use.
 const DEDICATED_POOL_SIZE: u32 = 1_024;
 
-/// What a server has answered.
+/// A server's reply.
 type Reply = Result<Value, BackendError>;
 
 /// The client of a Redis. It connects lazily, and again after every loss. Dropping the future of a
@@ -83,7 +83,7 @@ pub struct RedisClient {
     pool: Option<Pool<ConnectionManager>>,
     pool_size: u32,
     /// Connections for transactions, each for one user at a time.
-    exclusive: Pool<ConnectionManager>,
+    dedicated_pool: Pool<ConnectionManager>,
     acks: Acks,
     prefix: Prefix,
     /// The key of an unused lock. Any user with permission to lock may try to write it.
@@ -91,7 +91,7 @@ pub struct RedisClient {
     subscriber: Subscriber,
     health: Health,
     client_state: Arc<ClientState>,
-    /// Where everything is sent that has a key, if this is the client of a cluster.
+    /// Routes commands by their key, if this is the client of a cluster.
     cluster: Option<Arc<Cluster>>,
 }
 
@@ -159,7 +159,7 @@ impl RedisClient {
     ) -> (Self, Supervisor) {
         let client_state = ClientState::new(metrics);
         let manager = ConnectionManager::new(connector, Arc::clone(&client_state));
-        let exclusive = manager.pool(DEDICATED_POOL_SIZE);
+        let dedicated_pool = manager.pool(DEDICATED_POOL_SIZE);
         let pool = (options.mode == RedisMode::Pooled).then(|| manager.pool(options.pool_size));
         let cluster = if let Role::ClusterEntry(it) = &role { Some(Arc::clone(it)) } else { None };
         let replicas = options.acks.replicas;
@@ -169,10 +169,10 @@ impl RedisClient {
             if let Role::Standalone = role { &[] } else { cluster::REQUIRED_COMMANDS };
         let probe_key = Arc::new(Mutex::new(probe_key));
         let supervisor = Supervisor {
-            pools: pool.iter().chain([&exclusive]).cloned().collect(),
+            pools: pool.iter().chain([&dedicated_pool]).cloned().collect(),
             probe_key: Arc::clone(&probe_key),
             rights: [options.rights, wait_commands, cluster_commands].concat(),
-            wishes: options.wishes,
+            optional_commands: options.wishes,
             replicas,
             manager: manager.clone(),
             resolved_at: Instant::now(),
@@ -183,7 +183,7 @@ impl RedisClient {
             manager,
             pool,
             pool_size: options.pool_size.max(1),
-            exclusive,
+            dedicated_pool,
             acks: options.acks,
             prefix: options.prefix.clone(),
             probe_key,

@@ -30,7 +30,7 @@ use crate::{
 pub struct LockManager {
     shared: Arc<Shared>,
     /// The random source of owner tokens.
-    source: RandomSource,
+    token_source: RandomSource,
     /// The scope of the resources that its claims protect, if they are tagged with it.
     scope: Option<Arc<str>>,
 }
@@ -67,14 +67,14 @@ impl LockManager {
     pub fn new(lock: Arc<dyn Lock>, releases: ReleaseQueue, metrics: Arc<LeaseMetrics>) -> Self {
         let suspension = Suspension::default();
         let shared = Arc::new(Shared { lock, releases, metrics, suspension });
-        Self { shared, source: RandomSource::default(), scope: None }
+        Self { shared, token_source: RandomSource::default(), scope: None }
     }
 
     /// Draws the tokens from another source, such as the seeded source of a test.
     #[doc(hidden)]
     #[must_use]
     pub fn with_random_source(self, source: RandomSource) -> Self {
-        Self { source, ..self }
+        Self { token_source: source, ..self }
     }
 
     /// Tags every claim with this scope and its exact name, so that [`Self::evict`] in another
@@ -232,7 +232,7 @@ impl LockManager {
         let mut pending = Lease::pending(
             Claim {
                 name: name.clone(),
-                token: OwnerToken::drawn_from(&self.source).tagged(self.tag(name)),
+                token: OwnerToken::drawn_from(&self.token_source).tagged(self.tag(name)),
                 ttl: whole_ms(lock.lease_ttl(options.ttl)),
                 extensions: options.extensions,
                 faults: options.faults.clone(),
@@ -253,10 +253,10 @@ impl LockManager {
             Ok(Attempt::Granted(grant)) => {
                 (pending.grant, pending.granted) = (grant, true);
                 if pending.is_past_deadline() {
-                    // The deadline counts from before the request was sent, and the answer was
+                    // The deadline counts from before the request was sent, and the reply was
                     // late. node-redlock hands out such a lock. The claim is undone and not
                     // released: the lock may belong to the next holder by now, which `naive` could
-                    // not tell.
+                    // not detect.
                     let undo_result = lock.undo(&pending.claim).await;
                     pending.discard(undo_result.is_err());
                     return Ok(Acquired::Late);

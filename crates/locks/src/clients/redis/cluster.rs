@@ -137,7 +137,7 @@ impl Cluster {
     pub(super) fn pools(&self) -> Vec<Pool<ConnectionManager>> {
         let primaries = self.primaries();
         let clients = primaries.iter().map(|node| &node.client);
-        let pools = clients.flat_map(|client| client.pool.iter().chain([&client.exclusive]));
+        let pools = clients.flat_map(|client| client.pool.iter().chain([&client.dedicated_pool]));
         pools.cloned().collect()
     }
 

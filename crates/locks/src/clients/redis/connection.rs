@@ -52,7 +52,8 @@ impl RedisClient {
     /// connections.
     #[must_use]
     pub fn reason_against_transactions(&self) -> Option<Arc<str>> {
-        let reason = self.manager.refusal().filter(|_| self.exclusive.state().connections == 0);
+        let reason =
+            self.manager.refusal().filter(|_| self.dedicated_pool.state().connections == 0);
         reason.or_else(|| {
             let primaries = self.cluster.as_ref()?.primaries();
             primaries.iter().find_map(|node| node.client.reason_against_transactions())
@@ -188,7 +189,7 @@ impl<'a> ClientRef<'a> {
     ) -> Result<DedicatedConnection<'a>, BackendError> {
         self.client_state.check_circuit()?;
         let conn =
-            self.check_out(&self.exclusive, DEDICATED_POOL_SIZE).await.inspect_err(|_| {
+            self.check_out(&self.dedicated_pool, DEDICATED_POOL_SIZE).await.inspect_err(|_| {
                 // While others have a connection, the backend may be well, and let no more in.
                 if self.manager.shared.read().is_none() {
                     self.client_state.circuit.record(false);

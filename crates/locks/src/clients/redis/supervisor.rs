@@ -30,7 +30,7 @@ pub(super) struct Supervisor {
     pub(super) probe_key: Arc<Mutex<String>>,
     pub(super) rights: Vec<RequiredCommand>,
     /// Optional commands, which only some callers send.
-    pub(super) wishes: &'static [RequiredCommand],
+    pub(super) optional_commands: &'static [RequiredCommand],
     /// How many replicas the server must have.
     pub(super) replicas: u32,
     /// When it was last checked where the address leads.
@@ -198,7 +198,7 @@ impl Supervisor {
 
     async fn check_optional_commands(&self, key: &str) {
         let mut denied = Vec::new();
-        for command in self.wishes {
+        for command in self.optional_commands {
             if let Ok(Some(reason)) = check_acl(&self.manager.connector, &[*command], key).await {
                 denied.push((command.0, reason.into()));
             }
