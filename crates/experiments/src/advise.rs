@@ -15,10 +15,9 @@ mod snippets;
 mod summary;
 mod workload;
 
-use std::{
-    cell::OnceCell,
-    io::{self, Write},
-};
+use std::io::{self, Write};
+
+use serde::Serialize;
 
 pub use self::advice::ONCE;
 use self::{
@@ -31,7 +30,7 @@ use self::{
 use super::{
     Harness, Progress, ScenarioError,
     compare::{self, benchmark_run::Sample},
-    harness::output::{print_report_with, text},
+    harness::output::{Document, print_report_with, text},
 };
 use locklab_cli::{AdviseArgs, Change, Config, EXIT_USAGE, Spread, WorkWhen, name};
 use locklab_report::{CheckResult, Part, Report, Table};
@@ -62,37 +61,68 @@ const MEASURED_MAX: usize = 6;
 /// At least this many of them are locks, if so many fit.
 const LOCKS_MEASURED: usize = 2;
 
+/// The report, and what the terminal summary needs besides it. Only the report is serialized.
+#[derive(Serialize)]
+#[serde(transparent)]
+struct AdviceReport {
+    report: Report,
+    #[serde(skip)]
+    decision: Decision,
+    /// The test result of the recommended code, if Locklab can test that code.
+    #[serde(skip)]
+    test_result: Option<String>,
+    #[serde(skip)]
+    is_detailed: bool,
+}
+
+impl Document for AdviceReport {
+    fn report(&self) -> &Report {
+        &self.report
+    }
+
+    fn result(&self) -> CheckResult {
+        if runs_tests(&self.decision, self.is_detailed) {
+            self.report.met()
+        } else {
+            CheckResult::Yes
+        }
+    }
+
+    fn page(&self) -> String {
+        self.report.page()
+    }
+
+    fn mark_stopped(&mut self) {
+        self.report.mark_stopped();
+    }
+}
+
 /// Runs the command, and returns its exit code.
 pub async fn run(config: &Config, args: &AdviseArgs) -> Result<u8, ScenarioError> {
     let output = &args.report;
-    let options = &config.advise;
-    let is_detailed = options.details || output.json || output.html.is_some();
-    let decided = OnceCell::new();
-    let report = Box::pin(async {
-        let decision = prompts::decide(args, options, &config.stop).await?;
-        let (report, tested) = report(config, &decision, args.seed, is_detailed).await?;
-        let not_measured = || decision.advice.measured_as.map(|_| "Not measured.".to_owned());
-        let tested = tested.or_else(not_measured);
-        decided.set((decision, tested)).ok();
-        Ok::<_, ScenarioError>(report)
-    });
-    let render = |report: Report, width: usize| match decided.get() {
-        Some((decision, tested)) if !output.quiet => {
-            let summary = summary::render(decision, Option::as_deref(tested), width);
-            if options.details {
-                let details = text(&Report { answer: None, ..report }, false, width);
-                return format!("{summary}\n{details}");
-            }
-            explain_failures(&report);
-            summary
+    let render = |AdviceReport { report, decision, test_result, .. }, width| {
+        if output.quiet {
+            return text(&report, true, width);
         }
-        _ => text(&report, true, width),
+        let summary = summary::render(&decision, test_result.as_deref(), width);
+        if config.advise.details {
+            let details = text(&Report { answer: None, ..report }, false, width);
+            return format!("{summary}\n{details}");
+        }
+        explain_failures(&report);
+        summary
     };
-    let met = |report: &Report| match decided.get() {
-        Some((decision, _)) if !runs_tests(decision, is_detailed) => CheckResult::Yes,
-        _ => report.met(),
-    };
-    print_report_with(config, output, report, render, met).await
+    print_report_with(config, output, Box::pin(advise(config, args)), render).await
+}
+
+/// Asks the questions that the flags leave open, and tests the advice.
+async fn advise(config: &Config, args: &AdviseArgs) -> Result<AdviceReport, ScenarioError> {
+    let is_detailed = config.advise.details || args.report.json || args.report.html.is_some();
+    let decision = prompts::decide(args, &config.advise, &config.stop).await?;
+    let (report, test_result) = report(config, &decision, args.seed, is_detailed).await?;
+    let not_measured = || decision.advice.measured_as.map(|_| "Not measured.".to_owned());
+    let test_result = test_result.or_else(not_measured);
+    Ok(AdviceReport { report, decision, test_result, is_detailed })
 }
 
 /// Whether any strategy is tested. If none is, the advice alone is a success.

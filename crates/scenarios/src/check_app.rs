@@ -120,7 +120,7 @@ pub fn run<'a>(
         );
         let render = |AppDocument(report), width| printer.unprinted(&report, width);
         let report = report.inspect_ok(|it| ci.record(it.cases())).map_ok(AppDocument);
-        ci.finish(print_report_with(config, &output, report, render, Report::met).await)
+        ci.finish(print_report_with(config, &output, report, render).await)
     })
 }
 

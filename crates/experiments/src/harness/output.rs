@@ -28,6 +28,11 @@ const SETUP_MARGIN: Duration = Duration::from_secs(1);
 pub trait Document: Serialize {
     fn report(&self) -> &Report;
 
+    /// The result that determines the exit code.
+    fn result(&self) -> CheckResult {
+        self.report().met()
+    }
+
     fn page(&self) -> String;
 
     /// The user has interrupted the scenario.
@@ -63,19 +68,17 @@ pub async fn print_report(
     scenario: impl Future<Output = Result<Report, ScenarioError>>,
 ) -> Result<u8, ScenarioError> {
     let render = |report: Report, width: usize| text(&report, output.quiet, width);
-    print_report_with(config, output, scenario, render, Report::met).await
+    print_report_with(config, output, scenario, render).await
 }
 
-/// Like [`print_report`], with the text that `render` returns for a terminal width, and the exit
-/// code for the result that `met` returns.
+/// Like [`print_report`], with the text that `render` returns for a terminal width.
 pub async fn print_report_with<D: Document>(
     config: &Config,
     output: &OutputArgs,
     scenario: impl Future<Output = Result<D, ScenarioError>>,
     render: impl FnOnce(D, usize) -> String,
-    met: impl Fn(&Report) -> CheckResult,
 ) -> Result<u8, ScenarioError> {
-    teardown::scope(&config.stop, run_and_print(config, output, scenario, render, met)).await
+    teardown::scope(&config.stop, run_and_print(config, output, scenario, render)).await
 }
 
 async fn run_and_print<D: Document>(
@@ -83,7 +86,6 @@ async fn run_and_print<D: Document>(
     output: &OutputArgs,
     scenario: impl Future<Output = Result<D, ScenarioError>>,
     render: impl FnOnce(D, usize) -> String,
-    met: impl Fn(&Report) -> CheckResult,
 ) -> Result<u8, ScenarioError> {
     output.html.iter().try_for_each(|path| check_writable("--html", path))?;
     if output.quiet {
@@ -92,7 +94,7 @@ async fn run_and_print<D: Document>(
     let monitor = StallMonitor::start();
     let report = scenario.await;
     let is_unmeasured = match &report {
-        Ok(report) => met(report.report()) == CheckResult::Unknown,
+        Ok(report) => report.result() == CheckResult::Unknown,
         Err(error) => error.exit() == EXIT_NOT_MEASURED,
     };
     // A stall can also end an experiment before its checks, with a timeout or an expired lease.
@@ -107,7 +109,7 @@ async fn run_and_print<D: Document>(
     if config.stop.is_cancelled() {
         report.mark_stopped();
     }
-    Ok(emit(met(report.report()), report, output, render))
+    Ok(emit(report.result(), report, output, render))
 }
 
 /// The standard text of a report.
