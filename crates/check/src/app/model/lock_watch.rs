@@ -1,8 +1,8 @@
-//! What a run does to the Redis keys that may be locks, and what it sees of them.
+//! The faults that a run injects into Redis keys that may be locks, and the states of those keys.
 
 use std::collections::BTreeSet;
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Serialize, Serializer};
 
 use crate::engine::redis_command::KeyId;
 
@@ -13,7 +13,7 @@ pub(crate) type KeyIndex = usize;
 pub(crate) struct LockConditions {
     /// The keys that are read around each step.
     pub keys: Vec<KeyId>,
-    /// Those that expire during the first pause.
+    /// The keys that expire during the first pause.
     pub expiring: BTreeSet<KeyIndex>,
     /// Whether that pause lasts until their TTLs end. Otherwise, they are deleted.
     pub is_real_time: bool,
@@ -21,7 +21,7 @@ pub(crate) struct LockConditions {
     pub denial: Option<Denial>,
 }
 
-/// Keeps the rival from getting a lock during the first pause, which lasts while it tries.
+/// Makes the second request's acquire fail. The first request stays paused until it has failed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Denial {
     pub key: KeyIndex,
@@ -30,9 +30,9 @@ pub(crate) struct Denial {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, strum::VariantArray)]
 pub(crate) enum AcquireFailure {
-    /// The lock stays taken until the rival stops waiting.
+    /// The lock stays taken until the second request stops waiting.
     Timeout,
-    /// Each of its commands on the key gets an error reply.
+    /// Each command of that request on the key gets an error reply.
     Error,
     /// Those commands lose their connection.
     Disconnect,
@@ -41,10 +41,10 @@ pub(crate) enum AcquireFailure {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum KeyState {
     Absent,
-    /// With its TTL in milliseconds.
+    /// The key has this TTL, in milliseconds.
     Expiring(u64),
     Persistent,
-    /// It has no TTL, but its value may be a deadline.
+    /// The key has no TTL, but its value may be a deadline.
     Timestamped,
 }
 
@@ -58,11 +58,25 @@ impl KeyState {
     }
 }
 
+/// The state of each key around one step, by [`KeyIndex`].
+#[derive(Debug, Clone, Deserialize)]
+pub(crate) struct KeyTransition {
+    pub before: Vec<KeyState>,
+    pub after: Vec<KeyState>,
+}
+
+/// Saved runs store it as a pair, which the derived `Deserialize` also reads.
+impl Serialize for KeyTransition {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        (&self.before, &self.after).serialize(serializer)
+    }
+}
+
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct LockWatch {
     pub conditions: LockConditions,
-    /// For each step of the trace, the state of each key before and after it.
-    pub states: Vec<[Vec<KeyState>; 2]>,
+    /// One entry for each step of the trace.
+    pub states: Vec<KeyTransition>,
 }
 
 impl LockWatch {

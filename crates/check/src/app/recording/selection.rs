@@ -367,7 +367,7 @@ impl Selection {
         calibration.timing.linger = linger;
         // The recorder may not have waited for the later work of a repeat.
         if let Some(first) = first {
-            calibration = calibration.with(&first.calibration);
+            calibration = calibration.merge(&first.calibration);
         }
         calibration.timing.occurrences = run
             .trace

@@ -25,7 +25,7 @@ use crate::{
             exchange::Exchange,
             history::Event,
             ids::{Position, Role, Slot},
-            lock_watch::{KeyState, LockConditions},
+            lock_watch::{KeyTransition, LockConditions},
             plan::{Fault, FaultKind, Pause, Plan},
             statement::{parsed::Label, sql_facts::Kind},
             step::{Stage, Step, StepIndex, Tampering},
@@ -131,7 +131,7 @@ pub(crate) struct Actors<'a, 'b> {
     pub events: Vec<Event>,
     pub performed: Vec<Performed>,
     /// Those of the watched keys, before and after each performed step.
-    pub lock_states: Vec<[Vec<KeyState>; 2]>,
+    pub lock_states: Vec<KeyTransition>,
     pub longest_sleep: Duration,
     /// How long it has waited for the polls of workers.
     pub poll_wait: Duration,

@@ -1,5 +1,5 @@
-//! What the first runs of a pair teach about its operations. One slow operation does not slow the
-//! pairs that it has no part in.
+//! The timing and behaviour of a pair of operations, as measured in its first runs. Each pair has
+//! its own calibration, so that one slow operation does not slow down the other pairs.
 
 use std::collections::BTreeSet;
 
@@ -14,23 +14,23 @@ pub(crate) struct Calibration {
     pub background: Background,
     /// Why the applications are restarted for each run.
     pub restart_reason: Option<String>,
-    /// Whether a recorded request has work after its response, whose length only a watched run tells.
+    /// Whether a recorded request continues after its response, so that a run must measure how long.
     pub must_watch: bool,
     /// Whether commands send their requests through Locklab, which then sees the responses.
     pub is_relayed: bool,
-    /// The Redis keys that earlier runs have set. They are compared also if a run leaves them alone.
+    /// The Redis keys that earlier runs have set. They are compared even if a run does not write them.
     pub keys: BTreeSet<KeyId>,
 }
 
 impl Calibration {
-    /// What also holds for another operation of the same application.
-    pub(crate) fn general(&self) -> Self {
+    /// The measurements that describe the whole application, as a start for its next operation.
+    pub(crate) fn application_wide(&self) -> Self {
         let Timing { occurrences, job_gap, .. } = self.timing.clone();
         Self { timing: Timing { occurrences, job_gap, ..Timing::default() }, ..Self::default() }
     }
 
-    /// The calibration for a pair of two operations, from the one of each against itself.
-    pub(crate) fn with(mut self, other: &Self) -> Self {
+    /// Combines the calibrations of two operations into that of their pair. The longer wait wins.
+    pub(crate) fn merge(mut self, other: &Self) -> Self {
         let Timing { occurrences, longest_sleep, linger, job_gap, job_pace } = &mut self.timing;
         for (label, count) in &other.timing.occurrences {
             let known = occurrences.entry(*label).or_default();

@@ -77,7 +77,7 @@ pub(super) async fn measure<'a>(
         }
         runner.calibration = profiles
             .iter()
-            .fold(learned.unwrap_or_default(), |known, own| known.with(&own.calibration));
+            .fold(learned.unwrap_or_default(), |known, own| known.merge(&own.calibration));
         if runner.cold_requests.remove(&operations.get(Role::A).name) {
             // A first request fills caches, and so has steps that no later one has.
             let warm_up = Conditions { is_warm_up: true, ..Conditions::default() };
@@ -99,7 +99,7 @@ pub(super) async fn measure<'a>(
         {
             return Ok(Err(End::Independent));
         }
-        let calibration = first.calibration.clone().with(&second.calibration);
+        let calibration = first.calibration.clone().merge(&second.calibration);
         runner.calibration = learned.clone().unwrap_or(calibration);
         runner.calibration.is_relayed |=
             operations.has_prepare() && context.project.serve.is_some();
@@ -116,7 +116,7 @@ pub(super) async fn measure<'a>(
             baseline.sends_no_time = first.is_clock_free && second.is_clock_free;
         }
     } else {
-        runner.calibration = learned.unwrap_or_else(|| runner.calibration.general());
+        runner.calibration = learned.unwrap_or_else(|| runner.calibration.application_wide());
     }
     let baseline = match known {
         Some(baseline) => baseline,

@@ -94,7 +94,7 @@ impl<'a> Check<'a> {
         selection.summary.unreached_pairs = plan.split_off(plan.len().min(PAIRS_MAX)).len();
         for PlannedPair { operations, round, requests } in plan {
             let [one, other] = requests.map(|index| &selection.selected[index].calibration);
-            let calibration = one.clone().with(other);
+            let calibration = one.clone().merge(other);
             self.turns.add(operations, round, Some(calibration));
         }
 

@@ -46,11 +46,11 @@ impl<'a> KeyTrace<'a> {
     }
 
     pub(super) fn before(self, step: usize, key: KeyIndex) -> KeyState {
-        self.run.lock_watch.states[step][0][key]
+        self.run.lock_watch.states[step].before[key]
     }
 
     pub(super) fn after(self, step: usize, key: KeyIndex) -> KeyState {
-        self.run.lock_watch.states[step][1][key]
+        self.run.lock_watch.states[step].after[key]
     }
 
     pub(super) fn names(self, step: usize, key: KeyIndex) -> bool {

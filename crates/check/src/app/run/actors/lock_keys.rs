@@ -7,7 +7,7 @@ use crate::{
     app::{
         model::{
             history::Event,
-            lock_watch::KeyState,
+            lock_watch::{KeyState, KeyTransition},
             step::{SessionId, StepIndex},
         },
         waits,
@@ -56,7 +56,7 @@ impl Actors<'_, '_> {
                 redis.set_ttl(key, waits::KEPT_LOCK).await?;
             }
         }
-        self.lock_states.push([before, after]);
+        self.lock_states.push(KeyTransition { before, after });
         Ok(())
     }
 

@@ -1,5 +1,11 @@
-//! A race that stays within the bound of every correct limiter: just after a full window, a sliding
-//! window admits one call, and a fixed one admits the whole limit. So the limiter is its own reference.
+//! Tests a rate limiter for a race just after a full window.
+//!
+//! At that moment, a sliding window admits one call, and a fixed window admits the whole limit. So no
+//! single bound can detect the race, and the test compares the limiter with itself:
+//!
+//! 1. Use up the limit, wait for the window to pass, and send interleaved calls.
+//! 2. Repeat that on a new limiter, but send the calls one at a time.
+//! 3. Fail if the limiter admitted more of the interleaved calls.
 
 use std::{ops::Range, time::Duration};
 
@@ -9,23 +15,25 @@ use tokio::time::{self, Instant};
 use super::{Mistake, Observation, Point, Run, avoid_window_boundary};
 use crate::engine::inconclusive::Fallible;
 
-/// After how many windows the interleaved calls start.
-const REFILL: f64 = 1.02;
+/// The delay before the interleaved calls, in windows.
+const REFILL_WINDOWS: f64 = 1.02;
 const TOO_LATE: &str = "the workers started too slowly to test a race just after a full window";
 
 impl Run<'_> {
-    /// Fails if interleaved calls are admitted that are rejected one at a time, even a little later.
+    /// Runs the test, with the calls interleaved at `point`.
     pub(super) async fn refilling(&mut self, point: Point) -> Fallible<Observation> {
         let Some(filled) = self.fill_window().await? else { return Ok(Observation::default()) };
-        let start = filled.start + self.windows(REFILL);
-        let interleaved = self.admitted_from(start, point.commands).await?;
+        let start = filled.start + self.windows(REFILL_WINDOWS);
+        let interleaved = self.count_admissions(start, point.commands).await?;
         let delay = filled.start.elapsed();
         // A limiter that delays calls admits them all in the end.
         if interleaved <= 1 || self.has_delayed_calls() {
             return Ok(Observation::default());
         }
 
-        let Some(serial) = self.control(delay).await?.filter(|serial| *serial < interleaved) else {
+        let Some(serial) =
+            self.count_serial_admissions(delay).await?.filter(|serial| *serial < interleaved)
+        else {
             return Ok(Observation::default());
         };
         let mistake = Mistake {
@@ -40,13 +48,13 @@ impl Run<'_> {
         Ok(Observation { mistake: Some(mistake), ..Observation::default() })
     }
 
-    /// How many calls a new limiter admits one at a time, this long after the last call of a full window.
-    async fn control(&self, delay: Duration) -> Fallible<Option<usize>> {
+    /// Counts the serial calls that a new limiter admits, `delay` after its window was filled.
+    async fn count_serial_admissions(&self, delay: Duration) -> Fallible<Option<usize>> {
         let mut control =
             Run::start(self.calls.case.context, self.limiter, self.is_repeated).await?;
         let admitted = match control.fill_window().await? {
             Some(filled) => {
-                let admitted = control.admitted_from(filled.end + delay, 0).await?;
+                let admitted = control.count_admissions(filled.end + delay, 0).await?;
                 // By then, a sliding counter has room for most of the calls even one at a time.
                 if filled.start.elapsed() >= self.windows(1.5) {
                     self.note_gap(TOO_LATE);
@@ -71,8 +79,9 @@ impl Run<'_> {
         Ok(Some(start..Instant::now()))
     }
 
-    /// Sends the limit's number of calls, of which each pauses after so many commands.
-    async fn admitted_from(&mut self, start: Instant, commands: usize) -> Fallible<usize> {
+    /// Sends as many calls as the limit allows, and counts the admitted ones. Each call pauses after
+    /// `commands` Redis commands, until all have got that far.
+    async fn count_admissions(&mut self, start: Instant, commands: usize) -> Fallible<usize> {
         time::sleep_until(start).await;
         let calls = self.calls.line_up(self.limit()).await?;
         for call in &calls {
