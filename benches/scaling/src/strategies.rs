@@ -2,6 +2,9 @@
 //!
 //! Usage: `scaling strategies [PAGE]`. Prints tables, and writes them into that page. It measures
 //! STRATEGIES (default: all) for about MINUTES (default 8), and ranks them in ROUNDS (default 40).
+//! `choosing.md` beside that page gets an excerpt.
+
+use std::path::Path;
 
 use locklab_locks::error::Cause;
 use locklab_shop::{
@@ -90,7 +93,29 @@ pub async fn run(page: Option<&str>) -> Result<(), Cause> {
         ("uncontended", uncontended(&all, many) + &caption),
         ("hot key", hot_key(&all, hot) + &caption),
     ];
-    tables::publish(&blocks, page)
+    tables::publish(&blocks, page)?;
+    let guide =
+        page.map(|page| Path::new(page).with_file_name("choosing.md")).filter(|it| it.exists());
+    let excerpt = redis_or_row_lock(&all, many, hot) + &caption;
+    tables::publish(&[("redis lock or row lock", excerpt)], guide.as_deref().and_then(Path::to_str))
+}
+
+/// The rows of both tables that compare a Redis lock with a row lock on the same database.
+fn redis_or_row_lock(all: &[Results], uncontended: &[Estimate], hot: &[Estimate]) -> String {
+    let rows = ["safe-postgres", "postgres-row", "safe-mysql", "mysql-row"].into_iter().filter_map(
+        |name| {
+            let index = all.iter().position(|it| it.row.name == name)?;
+            let remote = figure(median(&all[index].remote.throughput));
+            Some(vec![
+                format!("`{name}`"),
+                uncontended[index].describe(),
+                hot[index].describe(),
+                remote,
+            ])
+        },
+    );
+    let remote = format!("hot key at +{} ms", relay::REMOTE.as_millis());
+    table(&["strategy", "no contention", "hot key", &remote], rows)
 }
 
 fn uncontended(all: &[Results], throughputs: &[Estimate]) -> String {
