@@ -22,7 +22,7 @@ const BUYERS_MAX: u32 = 200;
 /// What `locklab compare` measures, and under which load.
 #[derive(Debug, Clone, Args)]
 pub struct CompareArgs {
-    /// Locking strategies to measure, separated by commas [default: all]
+    /// Locking strategies to measure, separated by commas [default: all from none to mysql-atomic]
     #[arg(long, value_delimiter = ',', value_parser = StrategyFilter::Any.parser(),
           default_values = StrategyId::names(), hide_default_value = true)]
     pub lock: Vec<StrategyId>,

@@ -59,7 +59,7 @@ pub struct OversellArgs {
           conflicts_with = "all")]
     lock: Vec<StrategyId>,
 
-    /// Test every locking strategy, one at a time
+    /// Test every locking strategy from none to mysql-atomic, one at a time
     #[arg(long)]
     pub all: bool,
 
