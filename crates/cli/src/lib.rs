@@ -16,6 +16,7 @@ mod flag_names;
 mod leader;
 mod lock_flag;
 mod man_pages;
+mod named_strategies;
 mod nemesis;
 mod output;
 mod parsers;

@@ -2,14 +2,13 @@
 //!
 //! The released field `lock` of a scenario can hold only the base of an added strategy. So its own
 //! parser rejects added names. Code that accepts them with [`with_added_strategies`] must also call
-//! [`Config::read_strategies`], or the scenario would run the base.
+//! `Config::read_strategies`, or the scenario would run the base.
 
 use clap::{
     ArgMatches, Command,
     builder::{PossibleValue, PossibleValuesParser, TypedValueParser, ValueParser},
 };
 
-use super::{config::Config, parsers::each_once};
 use locklab_shop::{
     strategy::{Expected, Strategy, StrategyId},
     strategy_key::StrategyKey,
@@ -88,31 +87,9 @@ pub fn with_added_strategies(command: Command) -> Command {
     })
 }
 
-impl Config {
-    /// Stores the strategies that `--lock` of the subcommand names. Internal to Locklab.
-    #[doc(hidden)]
-    pub fn read_strategies(&mut self, matches: &ArgMatches) {
-        let scenario = matches.subcommand().filter(|(name, _)| StrategyFilter::of(name).is_some());
-        let names = scenario.and_then(|(_, flags)| flags.get_raw(FLAG)).into_iter().flatten();
-        self.named_strategies = names.filter_map(|name| name.to_str()?.parse().ok()).collect();
-    }
-
-    /// The strategies that a scenario's field `lock` stands for, each once. Internal to Locklab.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn strategies(&self, lock: &[StrategyId]) -> Vec<StrategyKey> {
-        // A program may have set the field itself.
-        let is_parsed = self.named_strategies.iter().map(|it| it.base()).eq(lock.iter().copied());
-        match is_parsed {
-            true => each_once(&self.named_strategies),
-            false => each_once(lock).into_iter().map(Into::into).collect(),
-        }
-    }
-
-    /// Like [`Self::strategies`], for a scenario that takes only one.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn strategy(&self, lock: StrategyId) -> StrategyKey {
-        self.strategies(&[lock])[0]
-    }
+/// The strategies that `--lock` of the subcommand names.
+pub(super) fn named(matches: &ArgMatches) -> Vec<StrategyKey> {
+    let scenario = matches.subcommand().filter(|(name, _)| StrategyFilter::of(name).is_some());
+    let names = scenario.and_then(|(_, flags)| flags.get_raw(FLAG)).into_iter().flatten();
+    names.filter_map(|name| name.to_str()?.parse().ok()).collect()
 }
