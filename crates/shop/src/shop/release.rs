@@ -47,7 +47,8 @@ impl LockedPurchase<'_> {
                 LeaseEnd::Outage => self.release_in_background(item, lock),
                 LeaseEnd::Handover => {
                     if let Some(unwanted) = self.hand_over(item, lock) {
-                        self.release(item, unwanted).await;
+                        // Boxed, so that other purchases need no room for it.
+                        Box::pin(self.release(item, unwanted)).await;
                     }
                 }
                 LeaseEnd::Release => self.release(item, lock).await,
@@ -105,33 +106,37 @@ impl LockedPurchase<'_> {
     }
 
     /// Releases the lease at the lock service, and then admits the next waiter of the FIFO queue.
-    async fn release(&mut self, item: usize, lock: ItemLock) {
+    fn release(&mut self, item: usize, lock: ItemLock) -> impl Future<Output = ()> {
         let ItemLock { lease, fifo_permit, owner_guard } = lock;
+        let TransferableLease { inner: lease, granted, hand_overs, .. } = lease;
         let product = &self.order.items[item].product;
         let now = Instant::now();
         let since_ns = self.recorder.ns(now);
         let until_ns = lease.deadline().map(|deadline| self.recorder.ns(deadline));
-        let age = now - lease.granted;
+        let age = now - granted;
         let ttl_ratio =
             lease.fixed_deadline().map(|_| age.as_secs_f64() / lease.ttl().as_secs_f64());
 
-        // Pinned, so that it is not copied into the span.
-        let outcome = pin!(lease.inner.release());
-        let outcome = outcome.instrument(span::release(product)).await;
+        // An `async fn` would store the whole lock twice in the future of every purchase.
+        async move {
+            // Pinned, so that it is not copied into the span.
+            let outcome = pin!(lease.release());
+            let outcome = outcome.instrument(span::release(product)).await;
 
-        self.metrics.releases[outcome].increment(1);
-        self.metrics.hold.record(owner_guard.since.elapsed());
-        if let Some(ratio) = ttl_ratio {
-            self.metrics.hold_ttl_ratio.record(ratio);
+            self.metrics.releases[outcome].increment(1);
+            self.metrics.hold.record(owner_guard.since.elapsed());
+            if let Some(ratio) = ttl_ratio {
+                self.metrics.hold_ttl_ratio.record(ratio);
+            }
+            if outcome != ReleaseOutcome::Unknown {
+                owner_guard.end();
+            }
+            if let Some(permit) = fifo_permit {
+                self.admit_next_waiter(product, permit, hand_overs);
+            }
+            let how = <&str>::from(outcome).to_owned();
+            self.recorder.note(item, EventKind::Released { since_ns, until_ns, how });
         }
-        if outcome != ReleaseOutcome::Unknown {
-            owner_guard.end();
-        }
-        if let Some(permit) = fifo_permit {
-            self.admit_next_waiter(product, permit, lease.hand_overs);
-        }
-        let how = <&str>::from(outcome).to_owned();
-        self.recorder.note(item, EventKind::Released { since_ns, until_ns, how });
     }
 
     /// Drops the permit in a task, because other instances go first after a full run of handovers.
