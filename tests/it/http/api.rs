@@ -230,6 +230,7 @@ async fn status_endpoints_describe_the_server() {
         "expected": "exact while work < ttl", "available": true, "reason": null,
         "sells_carts": true,
         "extends_leases": false,
+        "renews_leases": false,
         "mistakes": ["fail-open", "read-before-lock", "early-release", "wrong-key", "get-then-set"],
         "steps": [
             "acquire", "after-acquire", "read", "work", "before-write", "write", "after-write",

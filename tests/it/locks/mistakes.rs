@@ -101,7 +101,7 @@ impl Instances {
 }
 
 fn applies(lock: &str, mistake: &str) -> bool {
-    lock.parse::<StrategyId>().unwrap().row().mistakes().any(|it| it.name() == mistake)
+    lock.parse::<StrategyKey>().unwrap().row().mistakes().any(|it| it.name() == mistake)
 }
 
 #[tokio::test]
