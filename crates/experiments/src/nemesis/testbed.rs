@@ -143,7 +143,8 @@ impl Testbed {
                 let reply = ask(server.address(), Method::GET, "/strategies").await;
                 let (_, body) = reply.map_err(io::Error::other)?;
                 let reply: Value = serde_json::from_slice(&body).map_err(io::Error::other)?;
-                let mut strategies = reply["strategies"].as_array().into_iter().flatten();
+                let list = if lock.is_added() { "added" } else { "strategies" };
+                let mut strategies = reply[list].as_array().into_iter().flatten();
                 let is_there = strategies.any(|it| it["name"] == name && it["available"] == true);
                 Ok(is_there.then_some(()))
             })
