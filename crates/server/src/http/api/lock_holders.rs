@@ -48,7 +48,8 @@ pub struct LockReply {
     product_id: String,
     /// The lock's name in its backend.
     name: String,
-    /// The strategies that use this same lock. Their purchases exclude each other.
+    /// The strategies that use this same lock. Their purchases exclude each other. An added
+    /// strategy is listed only while it holds the lock on this instance, or if no other uses it.
     #[schema(value_type = Vec<String>)]
     strategies: Vec<StrategyKey>,
     /// The kind of holder.
