@@ -50,13 +50,17 @@ use crate::{
         recent_products::RecentProducts,
     },
     stock::{AuditInput, Stock, ledger::Tally, stores::Stocks},
-    strategy::{StrategyId, server::Store},
+    strategy::{
+        Expected, Strategy, StrategyId,
+        server::{Backend, Store},
+    },
     strategy_key::{StrategyKey, StrategyMap},
 };
 use locklab_locks::{
     clients::redis::RedisClient,
     error::BackendError,
     lease::{claims::Claims, manager::LockManager},
+    mistake::Mistake,
     step::Step,
     wait::RetryPolicy,
 };
@@ -205,8 +209,7 @@ impl Shop {
         let started = Instant::now();
         let mut receipt = Receipt::blank(order.items.len());
         let store = order.store();
-        let stock = self.stock(store);
-        let stock = match stock.and_then(|stock| stock.fit(&order.items).map(|()| stock)) {
+        let stock = match self.check_backends(strategy.row(), order) {
             Ok(stock) => stock,
             Err(error) => {
                 receipt.fail(failed_at(Step::Acquire)(error));
@@ -254,6 +257,23 @@ impl Shop {
         receipt.duration = started.elapsed();
         self.oversells.count(stock, strategy, &order.items, &receipt.sales).await;
         receipt
+    }
+
+    /// Returns the stock of an order, unless a backend is reachable but would break the guarantee.
+    fn check_backends(&self, row: &Strategy, order: &Order) -> Result<&dyn Stock, BackendError> {
+        let stock = self.stock(order.store())?;
+        stock.fit(&order.items)?;
+        // An SQL store does not check the Redis of its lock, which may be about to evict keys.
+        if row.store != Store::Redis
+            && row.backend == Backend::Redis
+            && row.expected != Expected::ExactInLayers
+            && order.faults.mistake() != Some(Mistake::FailOpen)
+        {
+            for Item { product, .. } in &order.items {
+                self.redis.ensure_healthy(&format!("{}/{product}", row.store.name()))?;
+            }
+        }
+        Ok(stock)
     }
 
     fn record_metrics(&self, strategy: StrategyKey, order: &Order, receipt: &Receipt) {

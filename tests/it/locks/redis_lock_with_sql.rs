@@ -24,6 +24,22 @@ async fn both_backends_are_required() {
 }
 
 #[tokio::test]
+async fn a_redis_that_may_evict_the_lock_is_not_used() {
+    let backends = Backends::with_databases().await;
+    let server = backends.server(&[]);
+    let redis = &backends.redis;
+    let () = redis.send(&["SETRANGE", "ballast", "50000000", "x"]).await;
+    let memory: redis::InfoDict = redis.send(&["INFO", "memory"]).await;
+    let limit = memory.get::<u64>("used_memory").unwrap() * 21 / 20;
+    let () = redis.send(&["CONFIG", "SET", "maxmemory-policy", "volatile-lru"]).await;
+    let () = redis.send(&["CONFIG", "SET", "maxmemory", &limit.to_string()]).await;
+    for lock in LOCKS {
+        server.wait_for_reason(lock, "eviction could delete a held lock").await;
+        server.post(&format!("/purchase?lock={lock}")).await.assert_unavailable();
+    }
+}
+
+#[tokio::test]
 async fn a_reset_frees_only_the_lock_of_its_store() {
     let backends = Backends::with_databases().await;
     let server = backends.server(&[]);
