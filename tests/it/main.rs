@@ -22,8 +22,8 @@ mod support;
 mod ui;
 mod zookeeper;
 
-/// Gives the tests the strategies of the binary. This runs before `main`, because the first use of a
-/// strategy fixes the set.
+/// Gives the tests the strategies of the binary. This runs before `main`, because the first use of
+/// a strategy fixes the set.
 #[ctor::ctor]
 fn register_bundled_strategies() {
     locklab_shop::registry::register([]).unwrap();

@@ -163,8 +163,9 @@ pub async fn purchase_by_url(
 
 /// The handler's view of a purchase in flight.
 ///
-/// If the client disconnects, hyper drops the handler and this with it. The purchase runs in its own
-/// task, so that this cannot interrupt a critical section. The guards tell it of the disconnect.
+/// If the client disconnects, hyper drops the handler and this with it. The purchase runs in its
+/// own task, so that this cannot interrupt a critical section. The guards tell it of the
+/// disconnect.
 struct InFlightPurchase {
     strategy: StrategyKey,
     product: Product,

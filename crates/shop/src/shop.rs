@@ -301,8 +301,8 @@ impl Shop {
         }
     }
 
-    /// Whether a purchase found its lock held. `None` if it took no lock, or if it waited in a queue,
-    /// which leaves no trace on the receipt. Internal to Locklab.
+    /// Whether a purchase found its lock held. `None` if it took no lock, or if it waited in a
+    /// queue, which leaves no trace on the receipt. Internal to Locklab.
     #[doc(hidden)]
     #[must_use]
     pub fn was_contended(

@@ -110,7 +110,8 @@ impl Definition {
     }
 
     /// Keeps the stock of a Redis lock in another store. Products of the same name in two stores
-    /// are unrelated, so [`KeyLockVariant::called`] must return `postgres/{name}` or `mysql/{name}`.
+    /// are unrelated, so [`KeyLockVariant::called`] must return `postgres/{name}` or
+    /// `mysql/{name}`.
     pub fn store(mut self, store: Store) -> Self {
         // Released types find the store through this id.
         let id = match store {
@@ -135,8 +136,8 @@ impl Definition {
         self
     }
 
-    /// Sets the round trips of that purchase: `sent` includes Locklab's bookkeeping, such as the read
-    /// of the product's generation, and `needed` does not.
+    /// Sets the round trips of that purchase: `sent` includes Locklab's bookkeeping, such as the
+    /// read of the product's generation, and `needed` does not.
     pub(super) fn round_trips(mut self, sent: u32, needed: u32) -> Self {
         self.details.round_trips = sent;
         self.details.round_trips_needed = needed;
@@ -145,7 +146,8 @@ impl Definition {
 
     pub(super) fn validate(&self) -> Result<(), &'static str> {
         let Self { row, constructor, base, .. } = self;
-        // The name becomes part of URLs, metric labels, CSS selectors, product names and file names.
+        // The name becomes part of URLs, metric labels, CSS selectors, product names and file
+        // names.
         let is_valid_name = row.name.len() <= NAME_MAX
             && row.name.starts_with(|it: char| it.is_ascii_lowercase())
             && row.name.chars().all(|it| matches!(it, 'a'..='z' | '0'..='9' | '-'));

@@ -268,8 +268,8 @@ impl Shop {
 }
 
 impl LockGroup<'_> {
-    /// The strategies to list for this lock. Released clients know no added strategy, so one is listed
-    /// only if it holds the lock, or if no other strategy uses the lock.
+    /// The strategies to list for this lock. Released clients know no added strategy, so one is
+    /// listed only if it holds the lock, or if no other strategy uses the lock.
     fn listed(&self, holder: Option<StrategyKey>) -> Vec<StrategyKey> {
         let has_released = self.strategies.iter().any(|it| !it.is_added());
         let is_listed = |it: &StrategyKey| !has_released || !it.is_added() || Some(*it) == holder;

@@ -14,11 +14,13 @@ pub(crate) struct Calibration {
     pub background: Background,
     /// Why the applications are restarted for each run.
     pub restart_reason: Option<String>,
-    /// Whether a recorded request continues after its response, so that a run must measure how long.
+    /// Whether a recorded request continues after its response, so that a run must measure how
+    /// long.
     pub must_watch: bool,
     /// Whether commands send their requests through Locklab, which then sees the responses.
     pub is_relayed: bool,
-    /// The Redis keys that earlier runs have set. They are compared even if a run does not write them.
+    /// The Redis keys that earlier runs have set. They are compared even if a run does not write
+    /// them.
     pub keys: BTreeSet<KeyId>,
 }
 

@@ -1,8 +1,8 @@
 //! `safe-postgres`: the Redis lock of `safe`, around a row in PostgreSQL.
 //!
 //! - Algorithm: SET NX PX of lock:postgres/{product} in Redis, the key that `layered` also takes.
-//!   The holder reads the stock with a plain SELECT, works, and writes the new stock with UPDATE. It
-//!   holds no row lock and no database connection while it works.
+//!   The holder reads the stock with a plain SELECT, works, and writes the new stock with UPDATE.
+//!   It holds no row lock and no database connection while it works.
 //! - Guarantees: those of `safe`: no oversell while every holder finishes within its TTL, and Redis
 //!   loses no lock.
 //! - Does not guarantee: anything after that, because the database accepts a stale write. It does

@@ -1,7 +1,7 @@
 //! Tests a rate limiter for a race just after a full window.
 //!
-//! At that moment, a sliding window admits one call, and a fixed window admits the whole limit. So no
-//! single bound can detect the race, and the test compares the limiter with itself:
+//! At that moment, a sliding window admits one call, and a fixed window admits the whole limit. So
+//! no single bound can detect the race, and the test compares the limiter with itself:
 //!
 //! 1. Use up the limit, wait for the window to pass, and send interleaved calls.
 //! 2. Repeat that on a new limiter, but send the calls one at a time.
@@ -79,8 +79,8 @@ impl Run<'_> {
         Ok(Some(start..Instant::now()))
     }
 
-    /// Sends as many calls as the limit allows, and counts the admitted ones. Each call pauses after
-    /// `commands` Redis commands, until all have got that far.
+    /// Sends as many calls as the limit allows, and counts the admitted ones. Each call pauses
+    /// after `commands` Redis commands, until all have got that far.
     async fn count_admissions(&mut self, start: Instant, commands: usize) -> Fallible<usize> {
         time::sleep_until(start).await;
         let calls = self.calls.line_up(self.limit()).await?;

@@ -104,7 +104,8 @@ impl Term<'_> {
         if self.generation.as_ref() != Some(&ticket.key.generation)
             && self.consumers.stock.generation(self.product).await? != self.generation
         {
-            // A reset has freed the lock and cleared the fencing token, so there may be a new consumer.
+            // A reset has freed the lock and cleared the fencing token, so there may be a new
+            // consumer.
             return Ok(true);
         }
         let ttl = ttl_for(ticket.delay());
