@@ -1,5 +1,6 @@
-// Whether a purchase met a held lock. The response of an older server shows that only as a retry or as
-// `busy`. A wait in a queue leaves neither, and the retries of a lock-free strategy are conflicts.
+// Whether a purchase met a held lock. Its response shows that only as a retry or as `busy`. A wait in a
+// queue leaves neither, and the retries of a lock-free strategy are conflicts. For an added strategy,
+// the server decides that, and sends `contended`.
 
 /** Locks that turn an attempt away while they are held. */
 const POLLED_LOCKS = new Set(['mutex', 'naive', 'safe', 'watchdog', 'fenced', 'redlock', 'layered']);

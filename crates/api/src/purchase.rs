@@ -302,7 +302,9 @@ impl PurchaseRequest {
             return Err(if is_configured { problem } else { problem.permanent() });
         }
         let is_replayed = receipt.repeated;
-        let contended = app.shop.was_contended(self.strategy, &self.order, &receipt);
+        // Clients know how the other strategies wait, and derive this from `retries` and `outcome`.
+        let added = Some(self.strategy).filter(|it| it.is_added());
+        let contended = added.and_then(|it| app.shop.was_contended(it, &self.order, &receipt));
         let timing = server_timing(&receipt);
         let mut reply = PurchaseReply::new(self.strategy, &self.order, self.is_cart, receipt);
         reply.contended = contended;

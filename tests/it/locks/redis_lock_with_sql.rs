@@ -50,9 +50,11 @@ async fn a_reset_frees_only_the_lock_of_its_store() {
         server.post(&format!("{}&fault=crash@work", buy(lock))).await.with_status(500);
     }
     for lock in locks {
-        assert_eq!(server.post(&buy(lock)).await.assert_outcome("busy").json["contended"], true);
+        let busy = server.post(&buy(lock)).await.assert_outcome("busy");
         server.reset_for(lock, "p", 1).await;
-        assert_eq!(server.post(&buy(lock)).await.assert_outcome("sold").json["contended"], false);
+        let sold = server.post(&buy(lock)).await.assert_outcome("sold");
+        let expected = [true, false].map(|it| (lock != "safe").then_some(it));
+        assert_eq!([busy, sold].map(|it| it.json["contended"].as_bool()), expected);
     }
 }
 
