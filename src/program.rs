@@ -21,6 +21,7 @@ use tracing::Level;
 use self::invocation::Invocation;
 use locklab_cli::{Cli, Config, EXIT_FAILURE, EXIT_USAGE, LogFormat, PitfallsArgs};
 use locklab_lab::http_client;
+use locklab_locks::wait::precise_timer;
 use locklab_scenarios::{ScenarioError, check, check_app, run_anomalies, run_pitfalls};
 use locklab_server::{
     manual_page, run_server, scenario, server::ServerError, signals::Signals, telemetry,
@@ -140,6 +141,7 @@ fn runtime(invocation: &Invocation<'_>, config: &Config) -> io::Result<Runtime> 
 }
 
 async fn run_command(invocation: Invocation<'_>, config: &Config) -> ExitCode {
+    precise_timer::start();
     let result = match invocation {
         Invocation::Serve => server_exit(run_server(config, None).await),
         Invocation::Member(args) => server_exit(run_server(config, Some(args)).await),

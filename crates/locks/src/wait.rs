@@ -7,6 +7,8 @@ pub mod fifo;
 mod on_release;
 #[doc(hidden)]
 pub mod pacing;
+#[doc(hidden)]
+pub mod precise_timer;
 
 use std::pin::pin;
 

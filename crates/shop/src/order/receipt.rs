@@ -1,6 +1,6 @@
 //! The receipt of an order: its outcome, and the steps that it completed.
 
-use tokio::time::{self, Duration};
+use tokio::time::{Duration, Instant};
 
 use crate::{
     order::Order,
@@ -12,7 +12,9 @@ use crate::{
         ledger::{ItemResult, Sold},
     },
 };
-use locklab_locks::{error::BackendError, lock::Votes, step::Step};
+use locklab_locks::{
+    duration::TIME_MAX, error::BackendError, lock::Votes, step::Step, wait::precise_timer,
+};
 
 /// The reason in [`Receipt::degraded`] if `mistake=fail-open` met a held lock. k6 scripts match it.
 pub(crate) const LOCK_WAS_BUSY: &str = "the lock was busy";
@@ -193,10 +195,10 @@ impl Receipt {
         matches!(&self.failure, Some(Failure::Backend { error, .. }) if error.is_crash())
     }
 
-    /// Simulated work: a sleep of at least `delay`, in steps of the timer's millisecond.
+    /// Simulated work: a sleep of at least `delay`.
     pub async fn work(delay: Duration) {
         if !delay.is_zero() {
-            time::sleep(delay).await;
+            precise_timer::sleep_until(Instant::now() + delay.min(TIME_MAX)).await;
         }
     }
 
