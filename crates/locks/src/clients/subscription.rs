@@ -12,7 +12,7 @@ use std::{
 
 use parking_lot::Mutex;
 use tokio::{
-    sync::{Notify, futures::Notified},
+    sync::{Mutex as AsyncMutex, Notify, futures::Notified},
     time::{self, Duration, Instant},
 };
 
@@ -74,7 +74,10 @@ impl fmt::Debug for Subscription {
 pub(crate) struct Watch {
     /// The time of the last poll, and the lease's remaining time then.
     last_poll: Mutex<Option<(Instant, Duration)>>,
-    /// Wakes those who have to know of a change.
+    /// Held by the one waiter that tracks the expiry. There may be thousands of others, which must
+    /// not wake for each poll, or for each lease.
+    tracker: AsyncMutex<()>,
+    /// Wakes that waiter.
     polled: Notify,
     is_disconnected: AtomicBool,
 }
@@ -83,6 +86,18 @@ impl Watch {
     /// Waits until the last poll is older than `max_interval`, or the lease that it saw has
     /// expired. The caller then polls, and the others keep waiting.
     pub(crate) async fn wait_for_next_poll(&self, max_interval: Duration) {
+        let max_interval = max_interval.min(TIME_MAX);
+        let mut turn = pin!(self.tracker.lock());
+        let _tracker = loop {
+            // The tracker may have a longer interval, or its task may not poll it.
+            let polled_at = self.last_poll.lock().map(|(at, _)| at);
+            let overdue_at = polled_at.unwrap_or_else(Instant::now) + max_interval;
+            match time::timeout_at(overdue_at, &mut turn).await {
+                Ok(tracker) => break tracker,
+                Err(_) if self.due(max_interval).is_none() => return,
+                Err(_) => {}
+            }
+        };
         loop {
             let mut polled = pin!(self.polled.notified());
             polled.as_mut().enable();
@@ -99,7 +114,6 @@ impl Watch {
     fn due(&self, max_interval: Duration) -> Option<Instant> {
         let mut last_poll = self.last_poll.lock();
         let now = Instant::now();
-        let max_interval = max_interval.min(TIME_MAX);
         let due = last_poll
             .map(|(at, time_left)| at + time_left.min(max_interval))
             .filter(|due| *due > now);

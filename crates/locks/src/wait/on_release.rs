@@ -125,7 +125,14 @@ impl Drop for Wakeup<'_> {
 
 #[cfg(test)]
 mod tests {
-    use std::{cell::Cell, future, sync::Arc};
+    use std::{
+        cell::Cell,
+        future,
+        sync::{
+            Arc,
+            atomic::{AtomicUsize, Ordering},
+        },
+    };
 
     use async_trait::async_trait;
     use futures_util::future::{join_all, select_all};
@@ -258,6 +265,37 @@ mod tests {
         // The next one to watch sees that the lock is held, forever.
         assert!(time::timeout(20 * SECOND, join_all(others)).await.is_err());
         assert_eq!(tries.get(), 3 * 2 + 1);
+    }
+
+    /// Neither a lost attempt nor an expiring lease wakes the waiters that have nothing to do.
+    #[tokio::test(start_paused = true)]
+    async fn idle_waiters_stay_asleep() {
+        const WAITERS: usize = 100;
+        let stub = Arc::new(Stub::held_for(Some(SECOND / 10)));
+        let polls = Arc::new(AtomicUsize::new(0));
+        for _ in 0..WAITERS {
+            let stub = Arc::clone(&stub);
+            let polls = Arc::clone(&polls);
+            tokio::spawn(async move {
+                let retry_options = notify_options();
+                let mut waiter = pin!(stub.run(&retry_options));
+                let counted = future::poll_fn(|cx| {
+                    polls.fetch_add(1, Ordering::Relaxed);
+                    waiter.as_mut().poll(cx)
+                });
+                counted.await.retries
+            });
+        }
+        time::sleep(SECOND / 20).await;
+        polls.store(0, Ordering::Relaxed);
+        for _ in 0..10 {
+            // A new client has taken the lock before the waiter that the release woke.
+            *stub.free_at.lock() = Some(Instant::now() + SECOND / 10);
+            stub.releases.notify_one();
+            time::sleep(SECOND / 20).await;
+        }
+        let polls = polls.load(Ordering::Relaxed);
+        assert!((10..WAITERS).contains(&polls), "{polls}");
     }
 
     /// Each holder outlasts its lease, so there are no notifications.
