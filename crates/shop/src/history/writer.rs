@@ -140,6 +140,12 @@ impl RecorderTask {
             let more = std::iter::from_fn(|| self.receiver.try_recv().ok());
             messages.extend(more.take(BATCH_MAX));
         }
+        if self.store != Store::Redis && !messages.is_empty() {
+            // A database spends its time per product, not per record. So a writer that has fallen
+            // behind catches up with one large batch.
+            let backlog = std::iter::from_fn(|| self.receiver.try_recv().ok());
+            messages.extend(backlog.take(BACKLOG_MAX));
+        }
     }
 
     /// How long to gather a batch that begins with these messages. In a database, each product of a

@@ -1,6 +1,8 @@
 //! History storage in SQL. Records are inserted in batches into separate tables, so that they do
 //! not touch the rows that sales update.
 
+use std::collections::HashSet;
+
 use super::{SqlStock, idempotency::now_ms};
 use crate::{
     history::Record,
@@ -33,9 +35,18 @@ impl SqlStock {
     pub(super) async fn add(&self, pending: &[PendingRecord]) -> Result<(), BackendError> {
         let mut session = self.client.session_soon().await?;
         session.begin(Op::Record, Isolation::ReadCommitted, self.client.timeout()).await?;
+        // Known once a product has found all slots in use. The others without one are then skipped.
+        let mut with_slot: Option<HashSet<String>> = None;
         for batch in pending.chunk_by(|one, next| one.product == next.product) {
-            if !self.append(&mut session, batch).await? {
-                self.add_batch(&mut session, batch).await?;
+            if with_slot.as_ref().is_some_and(|it| !it.contains(batch[0].product.as_str()))
+                || self.append(&mut session, batch).await?
+            {
+                continue;
+            }
+            if !self.add_batch(&mut session, batch).await? {
+                let sql = "SELECT product FROM locklab_histories";
+                let rows: Vec<(String,)> = session.rows(Op::Record, sql, &[]).await?;
+                with_slot = Some(rows.into_iter().map(|(product,)| product).collect());
             }
         }
         session.run(Op::Record, "COMMIT").await?;
@@ -97,20 +108,21 @@ impl SqlStock {
 
     /// Adds records of one product, but only those that belong to its current generation. The notes
     /// may be from before a reset, from after it, or from orders that never learned the generation.
+    /// Returns false if there is no slot for the product's history.
     async fn add_batch(
         &self,
         session: &mut Session,
         pending: &[PendingRecord],
-    ) -> Result<(), BackendError> {
+    ) -> Result<bool, BackendError> {
         let product = &pending[0].product;
         let name = product.as_str();
         let Some((current, _)) = self::current(session, product, pending).await? else {
-            return Ok(());
+            return Ok(true);
         };
         let sql = "SELECT COUNT(*) FROM locklab_histories WHERE product = ?";
         let existing: Vec<(i64,)> = session.rows(Op::Record, sql, &[name.into()]).await?;
         if existing == [(0,)] && !self.evict_oldest(session).await? {
-            return Ok(());
+            return Ok(false);
         }
         // Other servers add records too. This statement waits for their transactions, and locks the
         // row of the history: what is read from here on does not change until the commit.
@@ -126,7 +138,7 @@ impl SqlStock {
         let values = [name.into(), current.as_str().into()];
         session.change(Duration::ZERO, Op::Record, &sql, &values).await?;
         let Some((current, records)) = self::current(session, product, pending).await? else {
-            return Ok(());
+            return Ok(true);
         };
         let sql = "SELECT recorded FROM locklab_histories WHERE product = ? AND generation = ?";
         let values = [name.into(), current.as_str().into()];
@@ -135,7 +147,8 @@ impl SqlStock {
         let sql = "UPDATE locklab_histories SET generation = ?, recorded = ? WHERE product = ?";
         let values = [current.as_str().into(), recorded.into(), name.into()];
         session.change(Duration::ZERO, Op::Record, sql, &values).await?;
-        self.insert(session, [name.into(), current.as_str().into()], recorded, &records).await
+        self.insert(session, [name.into(), current.as_str().into()], recorded, &records).await?;
+        Ok(true)
     }
 
     /// Makes room for one more history, by deleting the one that was added to the longest time ago.
