@@ -287,8 +287,7 @@ impl Shop {
         if receipt.repeated {
             return self.metrics.repeated.increment(1);
         }
-        if matches!(receipt.failure, Some(Failure::QueueFull(_))) {
-            // An order that the queue rejected is not a purchase. It has a counter of its own.
+        if receipt.failure.as_ref().is_some_and(Failure::is_rejection) {
             return;
         }
         metrics.purchases[receipt.outcome].increment(1);

@@ -58,8 +58,8 @@ definitions! {
         "Measures how long a new purchase (`request`) or a `retry` waited because Locklab had more \
          work than CPU. This is Locklab's own delay, and not the cost of a lock.";
     PURCHASES: "locklab_purchases_total", Kind::Counter,
-        "Counts completed purchases, by strategy and outcome. Shed requests, cancelled requests \
-         and idempotent replays are not counted.";
+        "Counts completed purchases, by strategy and outcome. Shed, cancelled and invalid \
+         requests and idempotent replays are not counted.";
     PURCHASE_RETRIES: "locklab_purchase_retries_total", Kind::Counter,
         "Counts retries to acquire a lock. For lock-free strategies, this metric counts retries of \
          the sale itself.";

@@ -151,6 +151,11 @@ impl Failure {
             Self::QueueFull(_) => Outcome::Busy,
         }
     }
+
+    /// Whether the request was rejected, as with a 4xx status, and so never became a purchase.
+    pub(crate) fn is_rejection(&self) -> bool {
+        matches!(self, Self::Absent(_) | Self::QueueFull(_) | Self::KeyReused(_) | Self::KeyInUse)
+    }
 }
 
 /// Turns the error of a backend into the failure of a step.
