@@ -35,7 +35,27 @@ pub enum BackendError {
     Crashed { step: Step },
 }
 
+/// The cause of a [`BackendError::Contended`] that says nothing about the lock or the backend.
+#[derive(Debug, thiserror::Error)]
+#[error("{0}")]
+struct NoCapacity(&'static str);
+
 impl BackendError {
+    /// The error of a command that was never sent, because a pool or a queue of this process was
+    /// full. Internal to Locklab.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn no_capacity(backend: &'static str, reason: &'static str) -> Self {
+        Self::Contended { backend, cause: Box::new(NoCapacity(reason)) }
+    }
+
+    /// Whether [`Self::no_capacity`] made this error. Internal to Locklab.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_no_capacity(&self) -> bool {
+        matches!(self, Self::Contended { cause, .. } if cause.is::<NoCapacity>())
+    }
+
     /// Turns the failure of a command into [`Self::Unknown`], because an earlier command of the
     /// same operation has already had an effect.
     #[must_use]

@@ -227,8 +227,10 @@ impl Problem {
 
 impl From<BackendError> for Problem {
     fn from(error: BackendError) -> Self {
-        // Includes lock wait timeouts on a row, which a retry may get past.
-        if error.is_transient() {
+        if error.is_no_capacity() {
+            Self::overload(error.to_string())
+        } else if error.is_transient() {
+            // Includes lock wait timeouts on a row, which a retry may get past.
             Self::unavailable(error.to_string())
         } else {
             Self::internal(error.to_string())
@@ -365,5 +367,11 @@ mod tests {
         assert_eq!(status(|backend, cause| BackendError::Unavailable { backend, cause }), 503);
         assert_eq!(status(|backend, cause| BackendError::Unknown { backend, cause }), 503);
         assert_eq!(status(|backend, cause| BackendError::Refused { backend, cause }), 500);
+    }
+
+    #[test]
+    fn full_pool_does_not_blame_the_backend() {
+        let problem = Problem::from(BackendError::no_capacity("redis", "the pool is full"));
+        assert_eq!((problem.status, problem.r#type), (503, "urn:locklab:problem:overload"));
     }
 }

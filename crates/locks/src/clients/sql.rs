@@ -261,8 +261,7 @@ impl SqlClient {
             }
             Err(_) => {
                 client_state.metrics.pool_timeouts.increment(1);
-                let cause = "the connection pool is exhausted".into();
-                Err(BackendError::Contended { backend: self.name(), cause })
+                Err(BackendError::no_capacity(self.name(), "the connection pool is exhausted"))
             }
         }
     }

@@ -28,7 +28,7 @@ use crate::{
     },
     order::{
         Order,
-        receipt::{Receipt, failed_at},
+        receipt::{Failure, Receipt, failed_at},
         span,
     },
     product::Item,
@@ -78,10 +78,11 @@ impl LockFreeStrategy for Optimistic {
         receipt: &mut Receipt,
         recorder: &mut OrderRecorder,
     ) {
+        let until = order.patience.until();
         let attempts = Attempts::begin(receipt, recorder);
         let attempt = || async {
             let started = Instant::now();
-            let result = self.attempt(order, &attempts).await;
+            let result = self.attempt(order, until, &attempts).await;
             attempts.lock().spent += started.elapsed();
             result
         };
@@ -91,18 +92,37 @@ impl LockFreeStrategy for Optimistic {
 }
 
 impl Optimistic {
+    /// Waits for a dedicated connection until `until`, or until the client disconnects.
+    async fn connection(
+        &self,
+        order: &Order,
+        until: Instant,
+    ) -> Result<DedicatedConnection<'_>, Failure> {
+        loop {
+            let may_wait = || Instant::now() < until && !order.patience.gone.is_cancelled();
+            match self.redis.exclusive(order.items[0].product.as_str()).await {
+                Err(error) if error.is_no_capacity() && may_wait() => {}
+                checked_out => return checked_out.map_err(failed_at(Step::Read)),
+            }
+        }
+    }
+
     /// Makes one attempt. Returns the write's outcome and when it was sent, or `None` on a
     /// conflict.
-    async fn attempt(&self, order: &Order, attempts: &Mutex<Attempts<'_>>) -> AttemptResult {
+    async fn attempt(
+        &self,
+        order: &Order,
+        until: Instant,
+        attempts: &Mutex<Attempts<'_>>,
+    ) -> AttemptResult {
         let Order { items, key, faults, .. } = order;
         faults.inject(Step::Read).await.map_err(failed_at(Step::Read))?;
-        let routing_key = items[0].product.as_str();
-        let mut conn = self.redis.exclusive(routing_key).await.map_err(failed_at(Step::Read))?;
+        let mut conn = self.connection(order, until).await?;
         let since_ns = attempts.lock().recorder.now();
         let mut read = watch(&self.redis, &mut conn, order).instrument(span::read()).await;
         if conn.has_moved() {
             // Another node of the cluster has the products now, and nothing is watched yet.
-            conn = self.redis.exclusive(routing_key).await.map_err(failed_at(Step::Read))?;
+            conn = self.connection(order, until).await?;
             read = watch(&self.redis, &mut conn, order).instrument(span::read()).await;
         }
         let watched = match read.map_err(failed_at(Step::Read))? {

@@ -114,7 +114,8 @@ impl RedisClient {
     /// `name`.
     ///
     /// # Errors
-    /// No connection was free, or could be made, within the command timeout.
+    /// [`BackendError::Contended`]: no connection was free within the command timeout.
+    /// [`BackendError::Unavailable`]: none could be made.
     pub async fn exclusive(&self, name: &str) -> Result<DedicatedConnection<'_>, BackendError> {
         let Some(cluster) = &self.cluster else {
             return ClientRef::Only(self).dedicated_connection().await;
@@ -158,8 +159,7 @@ impl RedisClient {
         if self.health.is_up() {
             self.client_state.metrics.pool_timeouts.increment(1);
             // The backend is healthy, and only our own pool is busy.
-            let cause = "the connection pool is exhausted".into();
-            return BackendError::Unavailable { backend: self.name(), cause };
+            return BackendError::no_capacity(self.name(), "the connection pool is exhausted");
         }
         self.client_state.unavailable(&*self.client_state.reason())
     }
