@@ -62,7 +62,7 @@ use locklab_locks::{
     lease::{claims::Claims, manager::LockManager},
     mistake::Mistake,
     step::Step,
-    wait::RetryPolicy,
+    wait::{RetryPolicy, pacing},
 };
 
 /// How long to wait after a lost reply: by then, there is a new connection to the store.
@@ -255,6 +255,7 @@ impl Shop {
             }
         }
         receipt.duration = started.elapsed();
+        let _priority = pacing::prioritize();
         self.oversells.count(stock, strategy, &order.items, &receipt.sales).await;
         receipt
     }

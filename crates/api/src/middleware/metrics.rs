@@ -16,7 +16,7 @@ use strum::IntoStaticStr;
 use tokio::time::Duration;
 
 use crate::middleware::security::MUTATING_ROUTES;
-use locklab_locks::wait::pacing::Pacer;
+use locklab_locks::wait::pacing::{Pacer, PacerMetrics};
 use locklab_shop::metrics::{definitions as def, exporter::Exporter};
 
 /// Why a purchase was shed: rejected or aborted.
@@ -58,7 +58,7 @@ impl HttpMetrics {
     pub fn pacer(&self) -> Arc<Pacer> {
         let wait =
             |gate| def::SCHEDULER_WAIT.histogram(self.exporter.registry(), &[("gate", gate)]);
-        Pacer::new(wait("request"), wait("retry"))
+        Pacer::new(PacerMetrics { request_wait: wait("request"), retry_wait: wait("retry") })
     }
 
     /// The histogram for a response, created at 0 on first use.

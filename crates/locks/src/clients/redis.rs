@@ -9,6 +9,7 @@
 
 mod cluster;
 mod connection;
+mod connection_pool;
 mod connection_url;
 mod connector;
 mod errors;
@@ -30,7 +31,6 @@ use std::{
     sync::{Arc, atomic::Ordering},
 };
 
-use bb8_redis::bb8::Pool;
 use parking_lot::Mutex;
 use redis::{Cmd, FromRedisValue, Pipeline, RedisConnectionInfo, RedisError, RedisResult, Value};
 use tokio::time::Instant;
@@ -39,6 +39,7 @@ use tokio::time::Instant;
 pub use self::connection_url::is_url;
 use self::{
     cluster::{Cluster, Role},
+    connection_pool::ConnectionPool,
     connection_url::Address,
     connector::Connector,
     errors::ServerErrorClass,
@@ -80,10 +81,9 @@ type Reply = Result<Value, BackendError>;
 pub struct RedisClient {
     manager: ConnectionManager,
     /// Exists only in [`RedisMode::Pooled`].
-    pool: Option<Pool<ConnectionManager>>,
-    pool_size: u32,
+    pool: Option<ConnectionPool>,
     /// Connections for transactions, each for one user at a time.
-    dedicated_pool: Pool<ConnectionManager>,
+    dedicated_pool: ConnectionPool,
     acks: Acks,
     prefix: Prefix,
     /// The key of an unused lock. Any user with permission to lock may try to write it.
@@ -159,8 +159,9 @@ impl RedisClient {
     ) -> (Self, Supervisor) {
         let client_state = ClientState::new(metrics);
         let manager = ConnectionManager::new(connector, Arc::clone(&client_state));
-        let dedicated_pool = manager.pool(DEDICATED_POOL_SIZE);
-        let pool = (options.mode == RedisMode::Pooled).then(|| manager.pool(options.pool_size));
+        let dedicated_pool = ConnectionPool::new(&manager, DEDICATED_POOL_SIZE);
+        let pool = (options.mode == RedisMode::Pooled)
+            .then(|| ConnectionPool::new(&manager, options.pool_size));
         let cluster = if let Role::ClusterEntry(it) = &role { Some(Arc::clone(it)) } else { None };
         let replicas = options.acks.replicas;
         let wait_commands: &[RequiredCommand] =
@@ -169,7 +170,7 @@ impl RedisClient {
             if let Role::Standalone = role { &[] } else { cluster::REQUIRED_COMMANDS };
         let probe_key = Arc::new(Mutex::new(probe_key));
         let supervisor = Supervisor {
-            pools: pool.iter().chain([&dedicated_pool]).cloned().collect(),
+            pools: pool.iter().chain([&dedicated_pool]).map(|it| it.inner.clone()).collect(),
             probe_key: Arc::clone(&probe_key),
             rights: [options.rights, wait_commands, cluster_commands].concat(),
             optional_commands: options.wishes,
@@ -182,7 +183,6 @@ impl RedisClient {
             subscriber: Subscriber::new(manager.clone()),
             manager,
             pool,
-            pool_size: options.pool_size.max(1),
             dedicated_pool,
             acks: options.acks,
             prefix: options.prefix.clone(),

@@ -209,7 +209,7 @@ impl SqlClient {
     }
 
     /// Checks out a connection for exclusive use until the session is dropped. Callers are served
-    /// in FIFO order.
+    /// in FIFO order, except that Locklab's server serves its new purchases last.
     ///
     /// # Errors
     /// Nothing was sent. [`BackendError::Contended`]: no connection was free by `until`.

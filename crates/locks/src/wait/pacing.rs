@@ -5,13 +5,19 @@
 //! clients. Instead, new requests and retries wait at a *gate*, which lets a few of them into the
 //! run queue at a time. No permit is held across I/O, so a distant backend is not throttled.
 //!
+//! A purchase that holds a lock has [`Priority`]: it passes no gate, and pools serve it before new
+//! work.
+//!
 //! Only a task within [`Ticket::scope`] is paced. Users of the library and the simulator are not.
 //!
 //! Internal to Locklab: any version may change or remove these items.
 
-use std::sync::{
-    Arc,
-    atomic::{AtomicUsize, Ordering},
+use std::{
+    cell::Cell,
+    sync::{
+        Arc,
+        atomic::{AtomicUsize, Ordering},
+    },
 };
 
 use metrics::Histogram;
@@ -28,8 +34,8 @@ const UNPACED_MAX: usize = 64;
 const GATE_PERMITS: usize = 8;
 
 tokio::task_local! {
-    /// The ticket of the request that this task serves. `None` while the task is exempt.
-    static TICKET: Option<Ticket>;
+    /// The ticket of the request that this task serves.
+    static TICKET: Ticket;
 }
 
 /// The gates of one server.
@@ -41,10 +47,25 @@ pub struct Pacer {
     retries: Gate,
 }
 
+/// What a [`Pacer`] records.
+pub struct PacerMetrics {
+    /// The wait of each new request at its gate.
+    pub request_wait: Histogram,
+    /// The wait of each retry at its gate.
+    pub retry_wait: Histogram,
+}
+
+#[cfg(test)]
+impl PacerMetrics {
+    pub(crate) fn noop() -> Self {
+        Self { request_wait: Histogram::noop(), retry_wait: Histogram::noop() }
+    }
+}
+
 impl Pacer {
-    /// Creates gates that record the wait of each new request, and of each retry.
+    /// Creates the gates.
     #[must_use]
-    pub fn new(request_wait: Histogram, retry_wait: Histogram) -> Arc<Self> {
+    pub fn new(PacerMetrics { request_wait, retry_wait }: PacerMetrics) -> Arc<Self> {
         Arc::new(Self {
             tickets: AtomicUsize::new(0),
             requests: Gate::new(request_wait),
@@ -58,7 +79,7 @@ impl Pacer {
     /// Dropping the future leaves the gate.
     pub async fn admit(self: &Arc<Self>) -> Ticket {
         self.tickets.fetch_add(1, Ordering::Relaxed);
-        let ticket = Ticket(Arc::clone(self));
+        let ticket = Ticket { pacer: Arc::clone(self), priorities: Cell::new(0) };
         match self.is_active() {
             true => self.requests.pass().await,
             false => self.requests.wait.record(0.0),
@@ -73,36 +94,64 @@ impl Pacer {
 
 /// Counts a request as concurrent, until it is dropped.
 #[must_use]
-pub struct Ticket(Arc<Pacer>);
+pub struct Ticket {
+    pacer: Arc<Pacer>,
+    /// How many guards of [`Priority`] exist.
+    priorities: Cell<u32>,
+}
 
 impl Ticket {
     /// Paces the retries of `future`.
     pub fn scope<F: Future>(self, future: F) -> impl Future<Output = F::Output> {
-        TICKET.scope(Some(self), future)
+        TICKET.scope(self, future)
+    }
+
+    fn is_new_work(&self) -> bool {
+        self.priorities.get() == 0
     }
 }
 
 impl Drop for Ticket {
     fn drop(&mut self) {
-        self.0.tickets.fetch_sub(1, Ordering::Relaxed);
+        self.pacer.tickets.fetch_sub(1, Ordering::Relaxed);
     }
 }
 
-/// Runs `future` without pacing. For a task that holds a lock while it waits for another.
-pub fn exempt<F: Future>(future: F) -> impl Future<Output = F::Output> {
-    TICKET.scope(None, future)
+/// Marks the purchase of this task as work in progress, until it is dropped.
+#[must_use = "dropping this ends the priority"]
+pub struct Priority {
+    has_ticket: bool,
+}
+
+/// Gives this task priority over new work.
+pub fn prioritize() -> Priority {
+    let has_ticket = TICKET.try_with(|ticket| ticket.priorities.update(|count| count + 1)).is_ok();
+    Priority { has_ticket }
+}
+
+impl Drop for Priority {
+    fn drop(&mut self) {
+        if self.has_ticket {
+            TICKET.try_with(|ticket| ticket.priorities.update(|count| count - 1)).ok();
+        }
+    }
+}
+
+/// Whether this task serves a purchase without [`Priority`]. Shared queues serve it last.
+#[must_use]
+pub fn is_new_work() -> bool {
+    TICKET.try_with(Ticket::is_new_work).unwrap_or(false)
 }
 
 /// Whether this task is paced now, because its server has too many concurrent requests.
 #[must_use]
 pub fn is_active() -> bool {
-    let is_active = |ticket: &Option<Ticket>| ticket.as_ref().is_some_and(|it| it.0.is_active());
-    TICKET.try_with(is_active).unwrap_or(false)
+    TICKET.try_with(|ticket| ticket.is_new_work() && ticket.pacer.is_active()).unwrap_or(false)
 }
 
 /// Waits until this task may retry, but no longer than `deadline`.
 pub(super) async fn admit_retry(deadline: Instant) {
-    let pacer = TICKET.try_with(|ticket| ticket.as_ref().map(|it| Arc::clone(&it.0)));
+    let pacer = TICKET.try_with(|ticket| ticket.is_new_work().then(|| Arc::clone(&ticket.pacer)));
     let Ok(Some(pacer)) = pacer else { return };
     match pacer.is_active() {
         // Boxed, so that the future of an acquire needs no room for it.

@@ -34,6 +34,7 @@ use locklab_locks::{
     wait::{
         self,
         admission::{Admission, Permit},
+        pacing,
     },
 };
 
@@ -108,6 +109,8 @@ impl Rows {
         attempts.lock().spent += faults.paused() - paused;
         let read = read.ok_or_else(client_gone_error).and_then(|read| read);
         let (_permit, (transaction, rows)) = read.map_err(failed_at(Step::Read))?;
+        // An optimistic purchase needs a second connection, and its read ages while it waits.
+        let _priority = pacing::prioritize();
         let started = Instant::now();
         let result = self.sell(order, until, (transaction, rows), since_ns, attempts).await;
         let mut attempts = attempts.lock();

@@ -2,7 +2,6 @@
 
 use std::pin::pin;
 
-use futures_util::future::Either;
 use parking_lot::Mutex;
 use rand::RngExt;
 use tokio::time::{self, Duration, Instant};
@@ -80,13 +79,7 @@ impl LockedPurchase<'_> {
                 let group = self.group(&held);
                 // Pinned, so that it is not copied into the span.
                 let acquired = pin!(self.acquire(item, until, group.as_deref()));
-                let acquired = acquired.instrument(span);
-                let acquired = match held.is_empty() {
-                    true => Either::Left(acquired),
-                    // Any delay would lengthen the hold of the earlier locks.
-                    false => Either::Right(pacing::exempt(acquired)),
-                };
-                match acquired.await {
+                match acquired.instrument(span).await {
                     Some(lease) => held.push(lease),
                     None => break,
                 }
@@ -327,7 +320,7 @@ impl LockedPurchase<'_> {
         let owners = self.shop.recorder.lease_owners();
         let token = lease.token();
         let owner_guard = owners.enter_under(self.strategy, &items[item].product, token, Some(id));
-        ItemLock { lease, fifo_permit, owner_guard }
+        ItemLock { lease, fifo_permit, owner_guard, priority: pacing::prioritize() }
     }
 }
 

@@ -25,7 +25,7 @@ use locklab_locks::{
     error::BackendError,
     step::Step,
     token::OwnerToken,
-    wait::{RetryOptions, RetryPolicy},
+    wait::{RetryOptions, RetryPolicy, pacing},
 };
 
 /// The initial backoff for polling whether another request has finished the same order. It doubles
@@ -84,6 +84,7 @@ impl Shop {
                     receipt
                 }
             };
+            let _priority = pacing::prioritize();
             if let Some(key) = &order.key
                 && let Err(error) = end(stock, key, &mut receipt, &order.patience).await
             {

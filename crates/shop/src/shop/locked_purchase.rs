@@ -12,7 +12,7 @@ use crate::{
     stock::{Stock, sql::SqlStock},
     strategy_key::StrategyKey,
 };
-use locklab_locks::lease::manager::LockManager;
+use locklab_locks::{lease::manager::LockManager, wait::pacing::Priority};
 
 /// An order in the critical section.
 pub struct LockedPurchase<'a> {
@@ -47,4 +47,6 @@ pub struct ItemLock {
     pub fifo_permit: Option<QueuePermit>,
     /// Registers this order as the lease's owner, after a grant or a handover.
     pub owner_guard: LeaseOwnerGuard,
+    /// Any delay of a holder would lengthen its hold.
+    pub priority: Priority,
 }

@@ -59,7 +59,7 @@ impl LockedPurchase<'_> {
     /// Decides how a lease ends. If it ends normally, records an expiry, and starts the clock for
     /// the handoff latency.
     async fn prepare_end(&mut self, item: usize, lock: &ItemLock) -> LeaseEnd {
-        let ItemLock { lease, fifo_permit, owner_guard } = lock;
+        let ItemLock { lease, fifo_permit, owner_guard, .. } = lock;
         if self.receipt.has_crashed() {
             return LeaseEnd::Crash;
         }
@@ -89,13 +89,13 @@ impl LockedPurchase<'_> {
 
     /// Passes the lease to the next waiter. Returns the lock if no waiter can use it.
     fn hand_over(&mut self, item: usize, lock: ItemLock) -> Option<ItemLock> {
-        let ItemLock { lease, fifo_permit: Some(permit), owner_guard } = lock else {
+        let ItemLock { lease, fifo_permit: Some(permit), owner_guard, priority } = lock else {
             return Some(lock);
         };
         let since_ns = self.recorder.now();
         let until_ns = lease.deadline().map(|deadline| self.recorder.ns(deadline));
         if let Err((permit, lease)) = permit.hand_over(lease) {
-            return Some(ItemLock { lease, fifo_permit: Some(permit), owner_guard });
+            return Some(ItemLock { lease, fifo_permit: Some(permit), owner_guard, priority });
         }
         self.metrics.hand_overs.increment(1);
         self.metrics.hold.record(owner_guard.since.elapsed());
@@ -107,7 +107,7 @@ impl LockedPurchase<'_> {
 
     /// Releases the lease at the lock service, and then admits the next waiter of the FIFO queue.
     fn release(&mut self, item: usize, lock: ItemLock) -> impl Future<Output = ()> {
-        let ItemLock { lease, fifo_permit, owner_guard } = lock;
+        let ItemLock { lease, fifo_permit, owner_guard, priority } = lock;
         let TransferableLease { inner: lease, granted, hand_overs, .. } = lease;
         let product = &self.order.items[item].product;
         let now = Instant::now();
@@ -122,6 +122,7 @@ impl LockedPurchase<'_> {
             // Pinned, so that it is not copied into the span.
             let outcome = pin!(lease.release());
             let outcome = outcome.instrument(span::release(product)).await;
+            drop(priority);
 
             self.metrics.releases[outcome].increment(1);
             self.metrics.hold.record(owner_guard.since.elapsed());

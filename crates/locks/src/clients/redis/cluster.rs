@@ -138,7 +138,7 @@ impl Cluster {
         let primaries = self.primaries();
         let clients = primaries.iter().map(|node| &node.client);
         let pools = clients.flat_map(|client| client.pool.iter().chain([&client.dedicated_pool]));
-        pools.cloned().collect()
+        pools.map(|pool| pool.inner.clone()).collect()
     }
 
     /// The client of a node that was named as the one that has this slot, or will have it.

@@ -4,30 +4,24 @@
 //! Futures that wait for a connection are boxed, which keeps the common case small. Pooled
 //! connections are boxed too, so that other packages need not compile the connection setup.
 
-use std::{
-    ops::{Deref, DerefMut},
-    sync::Arc,
-};
+use std::{ops::Deref, sync::Arc};
 
-use bb8_redis::bb8::{Pool, RunError};
+use bb8_redis::bb8::RunError;
 use futures_util::future::BoxFuture;
 use redis::{FromRedisValue, Pipeline};
 use tokio::time::Instant;
 
 use super::{
-    DEDICATED_POOL_SIZE, RedisClient, Reply,
+    RedisClient, Reply,
     cluster::{Cluster, Node, slots, topology::Redirect},
+    connection_pool::{ConnectionPool, PooledRedisConnection},
     connector::RedisConnection,
-    pool::ConnectionManager,
     request::Request,
 };
 use crate::{
     clients::{backend_timeout::backend_timeout, metrics::Op, status::ServerStatus},
     error::BackendError,
 };
-
-/// A connection of a pool, to which it goes back when this is dropped.
-type PooledRedisConnection = Box<dyn DerefMut<Target = RedisConnection> + Send + Sync>;
 
 impl RedisClient {
     /// Checks that the server with the keys of `name` can accept new work. Work in progress can
@@ -53,7 +47,7 @@ impl RedisClient {
     #[must_use]
     pub fn reason_against_transactions(&self) -> Option<Arc<str>> {
         let reason =
-            self.manager.refusal().filter(|_| self.dedicated_pool.state().connections == 0);
+            self.manager.refusal().filter(|_| self.dedicated_pool.inner.state().connections == 0);
         reason.or_else(|| {
             let primaries = self.cluster.as_ref()?.primaries();
             primaries.iter().find_map(|node| node.client.reason_against_transactions())
@@ -81,7 +75,7 @@ impl RedisClient {
     ) -> Result<Connection, BackendError> {
         self.client_state.check_circuit()?;
         let connected = match &self.pool {
-            Some(pool) => self.check_out(pool, self.pool_size).await.map(Connection::Pooled),
+            Some(pool) => self.check_out(pool).await.map(Connection::Pooled),
             None => self.shared().await.map(Connection::Shared),
         };
         connected.inspect_err(|_| {
@@ -127,21 +121,18 @@ impl RedisClient {
 
     fn check_out<'a>(
         &'a self,
-        pool: &'a Pool<ConnectionManager>,
-        size: u32,
+        pool: &'a ConnectionPool,
     ) -> BoxFuture<'a, Result<PooledRedisConnection, BackendError>> {
         Box::pin(async move {
             let started = Instant::now();
             self.shared().await?;
-            let checked_out = backend_timeout(self.manager.connector.timeout, pool.get_owned());
+            let checked_out = backend_timeout(self.manager.connector.timeout, pool.check_out());
             let checked_out = checked_out.await.unwrap_or(Err(RunError::TimedOut));
             self.client_state.metrics.pool_wait.record(started.elapsed());
             match checked_out {
-                Ok(conn) => Ok(Box::new(conn) as PooledRedisConnection),
+                Ok(conn) => Ok(conn),
                 Err(RunError::User(error)) => Err(self.client_state.unavailable(error)),
-                Err(RunError::TimedOut) => {
-                    Err(self.pool_timeout_error(pool.state().connections >= size))
-                }
+                Err(RunError::TimedOut) => Err(self.pool_timeout_error(pool.is_full())),
             }
         })
     }
@@ -188,13 +179,12 @@ impl<'a> ClientRef<'a> {
         self,
     ) -> Result<DedicatedConnection<'a>, BackendError> {
         self.client_state.check_circuit()?;
-        let conn =
-            self.check_out(&self.dedicated_pool, DEDICATED_POOL_SIZE).await.inspect_err(|_| {
-                // While others have a connection, the backend may be well, and let no more in.
-                if self.manager.shared.read().is_none() {
-                    self.client_state.circuit.record(false);
-                }
-            })?;
+        let conn = self.check_out(&self.dedicated_pool).await.inspect_err(|_| {
+            // While others have a connection, the backend may be well, and let no more in.
+            if self.manager.shared.read().is_none() {
+                self.client_state.circuit.record(false);
+            }
+        })?;
         Ok(DedicatedConnection { client: self, cluster: None, conn, has_moved: false })
     }
 }

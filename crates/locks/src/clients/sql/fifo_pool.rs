@@ -1,7 +1,7 @@
 //! The queue, limits and backoff of the SQL connection pool, independent of the database driver.
 //!
 //! A few handshakes at a time run in tasks of their own, and each new connection goes to whichever
-//! caller has waited longest. The usual pools do not fit:
+//! caller is first in the queue. The usual pools do not fit:
 //! - The pool of sqlx pings every connection that is returned, which doubles the round trips of a
 //!   single statement. It also connects within the caller's future, so callers that time out faster
 //!   than a handshake completes never get a connection, and only add to the server's load.
@@ -29,7 +29,10 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 
 use super::error::{TOO_MANY_CONNECTIONS, has_code};
-use crate::clients::idle_check::{IDLE_AFTER, IdleCheck};
+use crate::{
+    clients::idle_check::{IDLE_AFTER, IdleCheck},
+    wait::pacing,
+};
 
 const IDLE_TIMEOUT: Duration = Duration::from_secs(10 * 60);
 const LIFETIME: Duration = Duration::from_secs(30 * 60);
@@ -56,7 +59,7 @@ pub(super) trait Connector: Send + Sync + 'static {
     fn close(connection: Self::Connection) -> impl Future<Output = ()> + Send;
 }
 
-/// A connection pool that serves callers in FIFO order.
+/// A connection pool that serves callers in FIFO order, and a server's new purchases last.
 pub(super) struct FifoPool<C: Connector> {
     main: Arc<Shared<C>>,
     /// One extra connection, to terminate the sessions that have exhausted `main`.
@@ -84,8 +87,8 @@ struct Shared<C: Connector> {
 struct State<C: Connector> {
     /// A stack: the most recently used connection needs no ping, and surplus ones expire.
     idle: Vec<Pooled<C>>,
-    /// Callers in FIFO order, including some that have given up. Empty unless `idle` is.
-    waiters: VecDeque<oneshot::Sender<Result<Pooled<C>, sqlx::Error>>>,
+    /// Callers in the order of service, including some that have given up. Empty unless `idle` is.
+    waiters: VecDeque<QueueEntry<C>>,
     /// Connections that are idle, in use, or in their handshake.
     slots: usize,
     /// Connect tasks that are not overdue, including those that are backing off.
@@ -94,6 +97,12 @@ struct State<C: Connector> {
     failures: u32,
     /// Cancelled and replaced to discard all current connections and handshakes.
     epoch: CancellationToken,
+}
+
+struct QueueEntry<C: Connector> {
+    sender: oneshot::Sender<Result<Pooled<C>, sqlx::Error>>,
+    /// Such callers come after all others, so that a lock holder never waits behind them.
+    is_new_work: bool,
 }
 
 impl<C: Connector> Default for State<C> {
@@ -217,10 +226,12 @@ impl<C: Connector> Shared<C> {
         }
         // Bounds the queue while no connection is returned.
         if state.waiters.len() == state.waiters.capacity() {
-            state.waiters.retain(|waiter| !waiter.is_closed());
+            state.waiters.retain(|waiter| !waiter.sender.is_closed());
         }
         let (sender, receiver) = oneshot::channel();
-        state.waiters.push_back(sender);
+        let is_new_work = pacing::is_new_work();
+        let index = state.waiters.partition_point(|waiter| is_new_work || !waiter.is_new_work);
+        state.waiters.insert(index, QueueEntry { sender, is_new_work });
         Err(Waiter(receiver))
     }
 
@@ -229,7 +240,7 @@ impl<C: Connector> Shared<C> {
         loop {
             let mut state = self.state.lock();
             let waiter = match state.waiters.pop_front() {
-                Some(waiter) => waiter,
+                Some(waiter) => waiter.sender,
                 None if self.reuses => {
                     // Sorted by last use, so that a restored surplus connection still expires.
                     let index = state.idle.iter().rposition(|it| it.replied <= connection.replied);
@@ -272,7 +283,7 @@ impl<C: Connector> Shared<C> {
             if state.slots >= self.size || state.connecting >= limit {
                 return;
             }
-            state.waiters.retain(|waiter| !waiter.is_closed());
+            state.waiters.retain(|waiter| !waiter.sender.is_closed());
             if state.connecting >= state.waiters.len() {
                 return;
             }
@@ -363,9 +374,9 @@ impl<C: Connector> Shared<C> {
 
     fn fail_first_waiter(&self, error: sqlx::Error) {
         let mut state = self.state.lock();
-        state.waiters.retain(|waiter| !waiter.is_closed());
+        state.waiters.retain(|waiter| !waiter.sender.is_closed());
         if let Some(waiter) = state.waiters.pop_front() {
-            waiter.send(Err(error)).ok();
+            waiter.sender.send(Err(error)).ok();
         }
     }
 }

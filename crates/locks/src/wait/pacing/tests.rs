@@ -22,7 +22,7 @@ impl HistogramFn for Samples {
 }
 
 fn pacer() -> Arc<Pacer> {
-    Pacer::new(Histogram::noop(), Histogram::noop())
+    Pacer::new(PacerMetrics::noop())
 }
 
 /// The tickets that bypass the gate. While they exist, all further requests are paced.
@@ -96,7 +96,8 @@ async fn holder_does_not_wait_behind_due_retries() {
 #[tokio::test(start_paused = true)]
 async fn dropped_request_leaks_nothing() {
     let samples = Arc::<Samples>::default();
-    let pacer = Pacer::new(Histogram::from_arc(Arc::clone(&samples)), Histogram::noop());
+    let request_wait = Histogram::from_arc(Arc::clone(&samples));
+    let pacer = Pacer::new(PacerMetrics { request_wait, ..PacerMetrics::noop() });
     let tickets = fill(&pacer);
     let mut waiting: Vec<_> = (0..3 * GATE_PERMITS).map(|_| Box::pin(pacer.admit())).collect();
     assert!(waiting.iter_mut().all(|request| request.now_or_never().is_none()));
@@ -123,9 +124,15 @@ async fn blocked_retry_gate_delays_only_paced_tasks() {
     let options = fixed_delay();
     let unpaced = (options.max_retries, options.base * options.max_retries);
     assert_eq!(wait_for_held_lock(&options).await, unpaced, "a user of the library");
-    let holder = pacer.admit().await.scope(exempt(wait_for_held_lock(&options)));
+    let holder = pacer.admit().await.scope(async {
+        let _priority = prioritize();
+        wait_for_held_lock(&options).await
+    });
     assert_eq!(holder.await, unpaced, "a holder of another lock");
-    let paced = pacer.admit().await.scope(wait_for_held_lock(&options));
+    let paced = pacer.admit().await.scope(async {
+        drop(prioritize());
+        wait_for_held_lock(&options).await
+    });
     assert_eq!(paced.await, (1, options.wait), "the last attempt is at the deadline");
 
     let mut disconnecting = pin!(pacer.admit().await.scope(wait_for_held_lock(&options)));

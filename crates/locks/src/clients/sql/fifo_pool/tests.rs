@@ -6,6 +6,7 @@ use futures_util::{FutureExt, future};
 use tokio::task::JoinHandle;
 
 use super::*;
+use crate::wait::pacing::{Pacer, PacerMetrics};
 
 const TIMEOUT: Duration = Duration::from_secs(2);
 /// The duration of a handshake.
@@ -370,4 +371,27 @@ async fn urgent_checkout_opens_an_extra_connection_for_one_use() {
     extra.release();
     settle().await;
     assert_eq!(fixture.server.lock().closed, [1]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn work_in_progress_is_served_before_new_purchases() {
+    let fixture = Fixture::new(1, []);
+    let only_connection = fixture.check_out().await;
+    let pacer = Pacer::new(PacerMetrics::noop());
+    let served = Mutex::new(Vec::new());
+    let caller = async |name| {
+        let _priority = (name == "holder").then(pacing::prioritize);
+        fixture.pool.check_out(false).await.unwrap().release();
+        served.lock().push(name);
+    };
+    let purchase = async |name| pacer.admit().await.scope(caller(name)).await;
+    let release = async { only_connection.release() };
+    tokio::join!(
+        purchase("first"),
+        purchase("second"),
+        purchase("holder"),
+        caller("audit"),
+        release
+    );
+    assert_eq!(*served.lock(), ["holder", "audit", "first", "second"]);
 }
