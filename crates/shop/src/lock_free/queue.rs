@@ -28,6 +28,7 @@
 //!   NX PX, for a ticket with faults; LREM of entries that are no tickets.
 
 mod consumer;
+mod full_queues;
 mod tickets;
 
 use std::sync::Arc;
@@ -41,6 +42,7 @@ use tracing::Instrument;
 
 use self::{
     consumer::Consumers,
+    full_queues::FullQueues,
     tickets::{Enqueued, Entry, Ticket, Tickets},
 };
 use crate::{
@@ -79,6 +81,7 @@ pub struct Queue {
     redis: Arc<RedisClient>,
     tickets: Tickets,
     consumers: Arc<Consumers>,
+    full_queues: FullQueues,
     acknowledgements: Arc<Semaphore>,
 }
 
@@ -118,7 +121,7 @@ impl Queue {
         );
         let consumers = Consumers::new(dependencies, tickets.clone());
         let acknowledgements = Arc::new(Semaphore::new(ACKNOWLEDGEMENTS_MAX));
-        Self { redis, tickets, consumers, acknowledgements }
+        Self { redis, tickets, consumers, full_queues: FullQueues::default(), acknowledgements }
     }
 
     /// Enqueues the order, and waits for its result. When the wait times out, "busy" becomes the
@@ -132,6 +135,9 @@ impl Queue {
     ) -> Result<StoredResult, Failure> {
         let failed = failed_at(Step::Enqueue);
         let item = &order.items[0];
+        let is_full = |length| self.tickets.is_full(length, order);
+        let reservation =
+            self.full_queues.reserve(&item.product, is_full).map_err(Failure::QueueFull)?;
         let key = key(order, stock).await?;
         recorder.learn(0, &key.generation);
         order.faults.inject(Step::Enqueue).await.map_err(&failed)?;
@@ -147,6 +153,10 @@ impl Queue {
         let (entry, is_unique) = match self.enqueue(order, &ticket).await {
             Ok(enqueued) => enqueued,
             Err(failure) => {
+                drop(reservation);
+                if let Failure::QueueFull(length) = failure {
+                    self.full_queues.rejected(&item.product, length);
+                }
                 // The tickets in the queue may be from servers that have died. This server remains
                 // a candidate for a while, so that the queue is drained.
                 waiting.linger();

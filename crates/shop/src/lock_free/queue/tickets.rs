@@ -195,6 +195,13 @@ impl Tickets {
         self.redis.key("answered:", key).to_string()
     }
 
+    /// Whether [`Self::enqueue`] would reject an order if `length` tickets were waiting.
+    #[must_use]
+    pub fn is_full(&self, length: u64, order: &Order) -> bool {
+        length >= u64::from(self.capacity)
+            || u128::from(length) * order.delay.as_micros() > order.patience.wait.as_micros()
+    }
+
     /// Enqueues a ticket, unless the queue is full. It also counts as full if the tickets before
     /// this one could not be served within `wait`, assuming that each takes as much work as this
     /// one.
