@@ -12,20 +12,21 @@
 //! 3. `close_all` follows at the drain deadline, and drops the remaining connections without a
 //!    response. Each connection watches its own child of that token, which an eviction cancels too.
 
+mod connection_table;
+
 use std::{
-    collections::BTreeMap,
     convert::Infallible,
     iter,
-    net::{IpAddr, SocketAddr},
+    net::SocketAddr,
     pin::{Pin, pin},
     sync::{
         Arc,
-        atomic::{AtomicBool, AtomicU64, Ordering},
+        atomic::{AtomicBool, Ordering},
     },
     task::{Context, Poll},
 };
 
-use futures_util::FutureExt;
+use futures_util::{FutureExt, future::Either};
 use hyper::{
     Request, Response,
     body::{Body, Frame, Incoming, SizeHint},
@@ -35,7 +36,6 @@ use hyper::{
 };
 use hyper_util::rt::TokioIo;
 use nix::sys::resource::{Resource, getrlimit, setrlimit};
-use parking_lot::Mutex;
 use tokio::{
     net::{TcpListener, TcpStream},
     task,
@@ -44,7 +44,11 @@ use tokio::{
 use tokio_io_timeout::TimeoutStream;
 use tokio_util::{sync::CancellationToken, task::TaskTracker};
 
-use crate::{request::client::Client, service::Service};
+use self::connection_table::{ConnectionTable, Slot};
+use crate::{
+    request::client::Client,
+    service::{PROBE_PATHS, Service},
+};
 
 /// The most connections that are open at once. The operating system may allow fewer.
 const CONNECTIONS_MAX: usize = 10_000;
@@ -54,10 +58,8 @@ pub const BACKLOG: u32 = CONNECTIONS_MAX as u32;
 /// How many connections are accepted before other tasks run. Otherwise, a burst of them would fill
 /// the run queue ahead of lock holders.
 const ACCEPT_BATCH: usize = 16;
-/// Extra connections that are accepted when all others are busy, for health checks only.
+/// The most extra connections above the limit, for health checks and rejections.
 const OVERFLOW_CONNECTIONS_MAX: usize = 256;
-/// The value of `idle_since` while a request is in flight.
-const BUSY: u64 = u64::MAX;
 /// The timeout for the headers of its first request.
 const FIRST_HEADER_TIMEOUT: Duration = Duration::from_secs(10);
 /// The timeout for the headers of later requests. It also closes idle connections.
@@ -92,14 +94,18 @@ pub async fn serve(
         if number.is_multiple_of(ACCEPT_BATCH) {
             task::yield_now().await;
         }
-        let Some(accepted) = stop.run_until_cancelled(listener.accept()).await else { break };
+        let accept = async {
+            connections.table.wait_for_room().await;
+            listener.accept().await
+        };
+        let Some(accepted) = stop.run_until_cancelled(accept).await else { break };
         match accepted {
             Ok(client) => connections.spawn_connection(&service, client),
             Err(error) => {
                 if accept_errors.allows(Instant::now()) {
                     tracing::warn!(%error, "cannot accept connections");
                 }
-                connections.open.lock().evict_idle();
+                connections.table.evict_idle();
                 time::sleep(ACCEPT_BACKOFF).await;
             }
         }
@@ -141,9 +147,7 @@ fn drain_backlog(listener: TcpListener) -> impl Iterator<Item = (TcpStream, Sock
 }
 
 struct Connections {
-    max: usize,
-    since: Instant,
-    open: Mutex<OpenConnections>,
+    table: Arc<ConnectionTable>,
     /// One task per connection.
     tasks: TaskTracker,
     // The three phases of a shutdown: see the top of this file.
@@ -152,24 +156,17 @@ struct Connections {
     close_all: CancellationToken,
 }
 
-#[derive(Default)]
-struct OpenConnections {
-    next_id: u64,
-    /// A tree, because a hash map would keep the memory of a spike.
-    by_id: BTreeMap<u64, Arc<Connection>>,
-}
-
 impl Connections {
     /// Starts with no connections. Clients may use three quarters of the files that this process
-    /// may open. The rest is for connections to the backends.
+    /// may open. The rest is for overflow connections, and for connections to the backends.
     fn new(stop: CancellationToken) -> Self {
         let file_limit = raise_file_limit().unwrap_or(usize::MAX);
         let max = CONNECTIONS_MAX.min(file_limit / 4 * 3);
+        let table = ConnectionTable::new(max, OVERFLOW_CONNECTIONS_MAX.min(file_limit / 8));
         let close_idle = CancellationToken::new();
         let close_all = CancellationToken::new();
-        let open = Mutex::default();
         let tasks = TaskTracker::new();
-        Self { max, since: Instant::now(), open, tasks, stop, close_idle, close_all }
+        Self { table, tasks, stop, close_idle, close_all }
     }
 
     /// Runs the last two phases of a shutdown. Returns what [`serve`] does.
@@ -183,24 +180,34 @@ impl Connections {
         (finished, deadline)
     }
 
-    /// Spawns a task for a connection, if the limit allows.
+    /// Spawns a task for a connection.
     fn spawn_connection(
         self: &Arc<Self>,
         service: &Service,
         (stream, address): (TcpStream, SocketAddr),
     ) {
-        let Some(permit) = self.try_admit(address.ip(), self.close_all.child_token()) else {
-            return;
-        };
         // This fails only if the client has already disconnected, which the connection notices too.
         stream.set_nodelay(true).ok();
-        let permit = Arc::new(permit);
+        let permit = self.admit();
         let service = service.clone();
         let task_permit = Arc::clone(&permit);
-        let service = service_fn(move |mut request: Request<Incoming>| {
-            request.extensions_mut().insert(permit.connection.client);
-            let request = request.map(axum::body::Body::new);
-            Arc::clone(&permit).serve(service.clone().answer(request))
+        let answer = move |mut request: Request<Incoming>, is_overflow| {
+            request.extensions_mut().insert(Client { address: address.ip(), is_overflow });
+            service.clone().answer(request.map(axum::body::Body::new))
+        };
+        let service = service_fn(move |request: Request<Incoming>| {
+            let is_overflow = permit.slot.is_overflow();
+            let response = if is_overflow && !PROBE_PATHS.contains(&request.uri().path()) {
+                let permit = Arc::clone(&permit);
+                let answer = answer.clone();
+                // Boxed, so that other requests need no room for it.
+                Either::Right(Box::pin(async move {
+                    answer(request, !permit.slot.promote().await).await
+                }))
+            } else {
+                Either::Left(answer(request, is_overflow))
+            };
+            Arc::clone(&permit).serve(response)
         });
         let mut stream = TimeoutStream::new(stream);
         stream.set_write_timeout(Some(WRITE_TIMEOUT));
@@ -227,7 +234,7 @@ impl Connections {
                 // would reply that the server stops. Without this order, some clients would get
                 // that reply and others none.
                 biased;
-                () = task_permit.connection.close_signal.cancelled() => {}
+                () = task_permit.slot.connection.close_signal.cancelled() => {}
                 // Client disconnects are normal. The purchase continues in its own task.
                 result = result => if let Err(error) = result {
                     tracing::debug!(%error, "connection");
@@ -237,63 +244,20 @@ impl Connections {
         });
     }
 
-    /// Admits a connection. At the limit, closes the longest-idle one through its `close_signal`
-    /// token. `None` if all are busy and the extra capacity is used up.
-    fn try_admit(
-        self: &Arc<Self>,
-        address: IpAddr,
-        close_signal: CancellationToken,
-    ) -> Option<ConnectionPermit> {
-        let mut open = self.open.lock();
-        if open.by_id.len() >= self.max {
-            open.evict_idle();
-        }
-        let is_overflow = open.by_id.len() >= self.max;
-        if open.by_id.len() >= self.max + OVERFLOW_CONNECTIONS_MAX {
-            return None;
-        }
-        let id = open.next_id;
-        open.next_id += 1;
-        let connection = Arc::new(Connection {
-            client: Client { address, is_overflow },
-            idle_since: AtomicU64::new(self.now()),
+    fn admit(self: &Arc<Self>) -> Arc<ConnectionPermit> {
+        Arc::new(ConnectionPermit {
+            slot: self.table.insert(self.close_all.child_token()),
             has_request: AtomicBool::new(false),
-            close_signal,
-        });
-        open.by_id.insert(id, Arc::clone(&connection));
-        Some(ConnectionPermit { id, connection, connections: Arc::clone(self) })
-    }
-
-    fn now(&self) -> u64 {
-        self.since.elapsed().as_micros() as u64
+            connections: Arc::clone(self),
+        })
     }
 }
 
-impl OpenConnections {
-    /// Closes the connection that has been idle for the longest time, if any is idle.
-    fn evict_idle(&mut self) {
-        let idle = self.by_id.iter().map(|(id, it)| (it.idle_since.load(Ordering::Relaxed), *id));
-        let longest_idle = idle.min().filter(|(since, _)| *since != BUSY);
-        if let Some(connection) = longest_idle.and_then(|(_, id)| self.by_id.remove(&id)) {
-            connection.close_signal.cancel();
-        }
-    }
-}
-
-struct Connection {
-    client: Client,
-    /// When the connection became idle, in µs since the server started, or [`BUSY`].
-    idle_since: AtomicU64,
+/// What a connection's task shares with its requests.
+struct ConnectionPermit {
+    slot: Slot,
     /// Whether the client has ever sent the headers of a request.
     has_request: AtomicBool,
-    /// Cancelled when the connection is evicted, or the drain deadline has passed.
-    close_signal: CancellationToken,
-}
-
-/// A connection's slot, released on drop.
-struct ConnectionPermit {
-    id: u64,
-    connection: Arc<Connection>,
     connections: Arc<Connections>,
 }
 
@@ -301,11 +265,10 @@ impl ConnectionPermit {
     /// Resolves when the header timeout is exceeded. It checks every ten seconds, so a client may
     /// get that much longer.
     async fn wait_for_header_timeout(&self) {
-        let Connection { idle_since, has_request, .. } = &*self.connection;
         loop {
             time::sleep(FIRST_HEADER_TIMEOUT).await;
-            let idle = self.connections.now().saturating_sub(idle_since.load(Ordering::Relaxed));
-            if !has_request.load(Ordering::Relaxed) || idle >= HEADER_TIMEOUT.as_micros() as u64 {
+            if !self.has_request.load(Ordering::Relaxed) || self.slot.idle_time() >= HEADER_TIMEOUT
+            {
                 return;
             }
         }
@@ -316,9 +279,8 @@ impl ConnectionPermit {
         self: Arc<Self>,
         response: impl Future<Output = Response<B>>,
     ) -> impl Future<Output = Result<Response<GuardedBody<B>>, Infallible>> {
-        let Connection { idle_since, has_request, .. } = &*self.connection;
-        has_request.store(true, Ordering::Relaxed);
-        idle_since.store(BUSY, Ordering::Relaxed);
+        self.has_request.store(true, Ordering::Relaxed);
+        self.slot.set_busy();
         let guard = RequestGuard(self);
         // An async function would store `response` twice, as argument and as awaited future. That
         // costs memory for every connection, and a copy for every request.
@@ -348,14 +310,7 @@ struct RequestGuard(Arc<ConnectionPermit>);
 
 impl Drop for RequestGuard {
     fn drop(&mut self) {
-        let ConnectionPermit { connection, connections, .. } = &*self.0;
-        connection.idle_since.store(connections.now(), Ordering::Relaxed);
-    }
-}
-
-impl Drop for ConnectionPermit {
-    fn drop(&mut self) {
-        self.connections.open.lock().by_id.remove(&self.id);
+        self.0.slot.set_idle();
     }
 }
 
@@ -399,8 +354,6 @@ fn raise_file_limit() -> Option<usize> {
 
 #[cfg(test)]
 mod tests {
-    use std::net::Ipv4Addr;
-
     use http_body_util::BodyExt;
 
     use super::*;
@@ -420,22 +373,19 @@ mod tests {
     }
 
     /// A connection becomes evictable only after its response is sent.
-    #[tokio::test]
+    #[tokio::test(start_paused = true)]
     async fn served_connection_can_be_evicted() {
-        let connections = Connections::new(CancellationToken::new());
-        let connections = Arc::new(Connections { max: 1, ..connections });
-        let address = Ipv4Addr::LOCALHOST.into();
-        let try_admit =
-            || Arc::new(connections.try_admit(address, CancellationToken::new()).unwrap());
-        let first = try_admit();
-        let response = Arc::clone(&first).serve(async { Response::new("sold".to_owned()) }).await;
+        let connections = Arc::new(Connections::new(CancellationToken::new()));
+        let permit = connections.admit();
+        let response = Arc::clone(&permit).serve(async { Response::new("sold".to_owned()) }).await;
         let mut body = response.unwrap().into_body();
         assert!(body.frame().await.is_some());
         assert!(!body.is_end_stream(), "hyper would drop it before it was sent");
-        drop(try_admit());
-        assert!(!first.connection.close_signal.is_cancelled());
+        time::advance(WRITE_TIMEOUT).await;
+        assert!(!connections.table.evict_idle());
         drop(body);
-        drop(try_admit());
-        assert!(first.connection.close_signal.is_cancelled());
+        time::advance(WRITE_TIMEOUT).await;
+        assert!(connections.table.evict_idle());
+        assert!(permit.slot.connection.close_signal.is_cancelled());
     }
 }

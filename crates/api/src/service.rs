@@ -127,7 +127,7 @@ impl Drop for RequestMetricsGuard<'_> {
 }
 
 /// Health probes, which are served even under overload.
-const PROBE_PATHS: [&str; 4] = ["/health", "/healthz", "/livez", "/readyz"];
+pub(crate) const PROBE_PATHS: [&str; 4] = ["/health", "/healthz", "/livez", "/readyz"];
 
 /// Routes a request that passes the security checks and the connection limit.
 async fn admit(shared: &Shared, request: Request, is_overflow: bool) -> Response {
