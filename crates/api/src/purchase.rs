@@ -10,7 +10,7 @@ use std::{collections::BTreeMap, str::FromStr, sync::Arc};
 use axum::{
     body::Body,
     extract::State,
-    http::{HeaderMap, HeaderName, HeaderValue, Request, StatusCode},
+    http::{HeaderMap, HeaderName, HeaderValue, Request},
     response::{IntoResponse, Response},
 };
 use opentelemetry_http::HeaderExtractor;
@@ -130,7 +130,7 @@ pub async fn purchase(
     request: Request<Body>,
 ) -> Result<Response, Problem> {
     let in_flight = spawn_purchase(&app, request).await?;
-    let reply = in_flight.purchase.await.unwrap_or_else(|error| {
+    in_flight.purchase.await.unwrap_or_else(|error| {
         if error.is_cancelled() {
             return Err(Problem::draining("the server shut down during the purchase"));
         }
@@ -138,11 +138,7 @@ pub async fn purchase(
         tracing::error!(%error, lock, product = %in_flight.product, "purchase task panicked");
         app.shop.metrics().of(in_flight.strategy).purchases[Outcome::Error].increment(1);
         Err(Problem::internal("the purchase failed; see the server log"))
-    });
-    if reply.as_ref().is_err_and(|problem| problem.status() == StatusCode::TOO_MANY_REQUESTS) {
-        app.rejection_delay.wait().await;
-    }
-    reply
+    })
 }
 
 /// Buys units of a product. This route accepts GET so that you can paste its URL into a browser.
@@ -187,7 +183,7 @@ async fn spawn_purchase(
     let (parts, body) = request.into_parts();
     let mut fields = Fields::read(&parts, body, PurchaseParameters::ALL).await?;
     let request = PurchaseRequest::read(app, &parts.headers, &mut fields)?;
-    let permit = admit(app, parts.extensions.get()).await?;
+    let permit = admit(app, parts.extensions.get())?;
 
     let PurchaseRequest { strategy, ref order, .. } = request;
     let parent = span::parent(&HeaderExtractor(&parts.headers));
@@ -208,17 +204,13 @@ async fn spawn_purchase(
 }
 
 /// Takes a permit for one more purchase, unless the server is shutting down or at its limit.
-async fn admit(app: &ApiState, client: Option<&Client>) -> Result<InFlightPermit, Problem> {
+fn admit(app: &ApiState, client: Option<&Client>) -> Result<InFlightPermit, Problem> {
     if app.draining.is_cancelled() {
         app.http.shed[Shed::Draining].increment(1);
         return Err(Problem::draining("the server is shutting down; try another instance"));
     }
-    let Some(permit) = app.limiter.take(client.map(|client| client.address)) else {
-        app.http.shed[Shed::Overload].increment(1);
-        app.rejection_delay.wait().await;
-        return Err(Problem::overload("too many purchases in flight; retry later"));
-    };
-    Ok(permit)
+    let permit = app.limiter.take(client.map(|client| client.address));
+    permit.ok_or_else(|| Problem::overload("too many purchases in flight; retry later"))
 }
 
 /// A parsed purchase request.
@@ -293,9 +285,6 @@ impl PurchaseRequest {
     fn reply(self, app: &ApiState, receipt: Receipt) -> Result<Response, Problem> {
         let status = status(receipt.outcome, self.strict);
         let is_shed = matches!(receipt.failure, Some(Failure::QueueFull(_)));
-        if is_shed {
-            app.http.shed[Shed::QueueFull].increment(1);
-        }
         if is_shed || status.is_server_error() {
             let problem = Problem::failed_purchase(self.strategy, &receipt);
             let is_configured = app.backends.has(self.strategy.row());

@@ -15,7 +15,10 @@ use hyper_util::service::TowerToHyperService;
 use tokio::time::Instant;
 
 use crate::{
-    middleware::{self, metrics::HttpMetrics},
+    middleware::{
+        self,
+        metrics::{HttpMetrics, Shed},
+    },
     request::client::{Client, wants_html},
     response::problem::Problem,
     state::ApiState,
@@ -134,11 +137,18 @@ async fn admit(shared: &Shared, request: Request, is_overflow: bool) -> Response
     if let Err(problem) = shared.state.guard.admit(&request) {
         return problem.into_response();
     }
-    if is_overflow && !PROBE_PATHS.contains(&request.uri().path()) {
-        return Problem::overload("too many open connections; retry later").into_response();
+    let response = if is_overflow && !PROBE_PATHS.contains(&request.uri().path()) {
+        Problem::overload("too many open connections; retry later").into_response()
+    } else {
+        let routed = AssertUnwindSafe(shared.router.call(request)).catch_unwind().await;
+        routed.map_err(|_| Problem::internal("internal error; see the server log")).into_response()
+    };
+    // Every rejection for lack of capacity is counted and delayed here, whichever route made it.
+    if let Some(reason) = response.extensions().get::<Problem>().and_then(Shed::of) {
+        shared.state.http.shed[reason].increment(1);
+        shared.state.rejection_delay.wait().await;
     }
-    let response = AssertUnwindSafe(shared.router.call(request)).catch_unwind().await;
-    response.map_err(|_| Problem::internal("internal error; see the server log")).into_response()
+    response
 }
 
 /// The response in the format that the client prefers, with the security headers.

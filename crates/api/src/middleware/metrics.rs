@@ -15,11 +15,11 @@ use parking_lot::RwLock;
 use strum::IntoStaticStr;
 use tokio::time::Duration;
 
-use crate::middleware::security::MUTATING_ROUTES;
+use crate::{middleware::security::MUTATING_ROUTES, response::problem::Problem};
 use locklab_locks::wait::pacing::{Pacer, PacerMetrics};
 use locklab_shop::metrics::{definitions as def, exporter::Exporter};
 
-/// Why a purchase was shed: rejected or aborted.
+/// Why a request was shed: rejected or aborted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum, IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
 pub enum Shed {
@@ -28,6 +28,17 @@ pub enum Shed {
     QueueFull,
     #[strum(serialize = "forsaken")]
     Abandoned,
+}
+
+impl Shed {
+    /// The reason of a problem that reports a lack of capacity.
+    pub(crate) fn of(problem: &Problem) -> Option<Self> {
+        match problem.kind() {
+            "overload" => Some(Self::Overload),
+            "queue-full" => Some(Self::QueueFull),
+            _ => None,
+        }
+    }
 }
 
 type ResponseKey = (&'static str, &'static str, u16);
@@ -39,7 +50,7 @@ pub struct HttpMetrics {
     pub in_flight: Gauge,
     /// Whether a state-changing request has completed since the last check.
     had_mutations: AtomicBool,
-    /// Purchases that were rejected or aborted.
+    /// Requests that were rejected or aborted.
     pub shed: EnumMap<Shed, Counter>,
 }
 

@@ -145,6 +145,11 @@ impl Problem {
         internal, INTERNAL_SERVER_ERROR, "internal", "Internal error";
     }
 
+    /// The last part of the problem type, such as `overload`.
+    pub(crate) fn kind(&self) -> &'static str {
+        self.r#type.rsplit(':').next().unwrap_or_default()
+    }
+
     pub fn status(&self) -> StatusCode {
         StatusCode::from_u16(self.status).unwrap_or_default()
     }

@@ -52,7 +52,7 @@ definitions! {
         "Shows how many purchases are in progress. A purchase still counts after its client \
          disconnects.";
     REQUESTS_SHED: "locklab_requests_shed_total", Kind::Counter,
-        "Counts purchases that Locklab rejected or cancelled to shed load. The reason `forsaken` \
+        "Counts requests that Locklab rejected or cancelled to shed load. The reason `forsaken` \
          means that the client had disconnected, so Locklab cancelled its purchase.";
     SCHEDULER_WAIT: "locklab_scheduler_wait_seconds", SCHEDULER_SECONDS,
         "Measures how long a new purchase (`request`) or a `retry` waited because Locklab had more \
