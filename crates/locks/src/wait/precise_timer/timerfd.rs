@@ -3,7 +3,7 @@
 use std::{
     collections::BTreeMap,
     io, mem,
-    os::fd::{AsFd, OwnedFd},
+    os::fd::AsFd,
     pin::Pin,
     sync::Arc,
     task::{Context, Poll, Waker},
@@ -12,7 +12,7 @@ use std::{
 use nix::sys::timerfd::{ClockId, Expiration, TimerFd, TimerFlags, TimerSetTimeFlags};
 use parking_lot::Mutex;
 use tokio::{
-    io::{Interest, unix::AsyncFd},
+    net::unix::pipe::Receiver,
     time::{Duration, Instant},
 };
 
@@ -21,6 +21,10 @@ static TIMER: Mutex<Option<Arc<Timer>>> = Mutex::new(None);
 pub(super) fn start() -> io::Result<()> {
     *TIMER.lock() = Some(Timer::spawn()?);
     Ok(())
+}
+
+pub(super) fn is_started() -> bool {
+    TIMER.lock().is_some()
 }
 
 /// `None` if no timer was started. The sleep ends early if the timer's runtime shuts down.
@@ -45,8 +49,8 @@ impl Timer {
     fn spawn() -> io::Result<Arc<Self>> {
         let flags = TimerFlags::TFD_NONBLOCK | TimerFlags::TFD_CLOEXEC;
         let fd = TimerFd::new(ClockId::CLOCK_MONOTONIC, flags)?;
-        let expiries =
-            AsyncFd::with_interest(fd.as_fd().try_clone_to_owned()?, Interest::READABLE)?;
+        // Only its readiness is used. `AsyncFd` has no safe constructor.
+        let expiries = Receiver::from_owned_fd_unchecked(fd.as_fd().try_clone_to_owned()?)?;
         let timer = Arc::new(Self { fd, state: Mutex::default() });
         tokio::spawn(Driver(Arc::clone(&timer)).run(expiries));
         Ok(timer)
@@ -78,10 +82,11 @@ impl Timer {
 struct Driver(Arc<Timer>);
 
 impl Driver {
-    async fn run(self, expiries: AsyncFd<OwnedFd>) {
+    async fn run(self, expiries: Receiver) {
         let mut due = Vec::new();
-        while let Ok(mut expiry) = expiries.readable().await {
-            expiry.clear_ready();
+        while expiries.readable().await.is_ok() {
+            // Clears the readiness.
+            expiries.try_io(|| Err::<(), _>(io::ErrorKind::WouldBlock.into())).ok();
             let result = self.0.take_due(&mut due);
             due.drain(..).for_each(Waker::wake);
             if result.is_err() {
