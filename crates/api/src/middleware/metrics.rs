@@ -69,7 +69,11 @@ impl HttpMetrics {
     pub fn pacer(&self) -> Arc<Pacer> {
         let wait =
             |gate| def::SCHEDULER_WAIT.histogram(self.exporter.registry(), &[("gate", gate)]);
-        Pacer::new(PacerMetrics { request_wait: wait("request"), retry_wait: wait("retry") })
+        Pacer::new(PacerMetrics {
+            request_wait: wait("request"),
+            retry_wait: wait("retry"),
+            lag: def::EVENT_LOOP_LAG.histogram(self.exporter.registry(), &[]),
+        })
     }
 
     /// The histogram for a response, created at 0 on first use.

@@ -12,20 +12,28 @@
 //!
 //! Internal to Locklab: any version may change or remove these items.
 
+mod lag;
+
 use std::{
     cell::Cell,
+    convert::Infallible,
+    future::poll_fn,
     sync::{
         Arc,
         atomic::{AtomicUsize, Ordering},
     },
+    task::Poll,
 };
 
+use futures_util::{FutureExt, future::try_join};
 use metrics::Histogram;
 use tokio::{
     sync::Semaphore,
     task,
-    time::{self, Instant},
+    time::{self, Duration, Instant},
 };
+
+use self::lag::EventLoopLag;
 
 /// Up to this many concurrent requests bypass the gates: they cannot make the run queue long.
 const UNPACED_MAX: usize = 64;
@@ -45,6 +53,7 @@ pub struct Pacer {
     requests: Gate,
     /// A gate of their own, so that neither retries nor new requests can starve the other.
     retries: Gate,
+    lag: EventLoopLag,
 }
 
 /// What a [`Pacer`] records.
@@ -53,23 +62,27 @@ pub struct PacerMetrics {
     pub request_wait: Histogram,
     /// The wait of each retry at its gate.
     pub retry_wait: Histogram,
+    /// The samples of the event loop's lag.
+    pub lag: Histogram,
 }
 
 #[cfg(test)]
 impl PacerMetrics {
     pub(crate) fn noop() -> Self {
-        Self { request_wait: Histogram::noop(), retry_wait: Histogram::noop() }
+        let noop = Histogram::noop;
+        Self { request_wait: noop(), retry_wait: noop(), lag: noop() }
     }
 }
 
 impl Pacer {
     /// Creates the gates.
     #[must_use]
-    pub fn new(PacerMetrics { request_wait, retry_wait }: PacerMetrics) -> Arc<Self> {
+    pub fn new(PacerMetrics { request_wait, retry_wait, lag }: PacerMetrics) -> Arc<Self> {
         Arc::new(Self {
             tickets: AtomicUsize::new(0),
             requests: Gate::new(request_wait),
             retries: Gate::new(retry_wait),
+            lag: EventLoopLag::new(lag),
         })
     }
 
@@ -79,7 +92,14 @@ impl Pacer {
     /// Dropping the future leaves the gate.
     pub async fn admit(self: &Arc<Self>) -> Ticket {
         self.tickets.fetch_add(1, Ordering::Relaxed);
-        let ticket = Ticket { pacer: Arc::clone(self), priorities: Cell::new(0) };
+        let pacer = Arc::clone(self);
+        let ticket = Ticket { pacer, progress: Cell::new(None), lag: Cell::default() };
+        if self.lag.claim_sampling() {
+            let pacer = Arc::clone(self);
+            tokio::spawn(async move {
+                pacer.lag.sample_while(|| pacer.tickets.load(Ordering::Relaxed) > 0).await;
+            });
+        }
         match self.is_active() {
             true => self.requests.pass().await,
             false => self.requests.wait.record(0.0),
@@ -96,18 +116,41 @@ impl Pacer {
 #[must_use]
 pub struct Ticket {
     pacer: Arc<Pacer>,
+    /// Set while the request has priority.
+    progress: Cell<Option<Progress>>,
+    /// The event loop lag that the request has met while it had priority.
+    lag: Cell<Duration>,
+}
+
+#[derive(Clone, Copy)]
+struct Progress {
     /// How many guards of [`Priority`] exist.
-    priorities: Cell<u32>,
+    guards: u32,
+    polled_at: Instant,
 }
 
 impl Ticket {
     /// Paces the retries of `future`.
     pub fn scope<F: Future>(self, future: F) -> impl Future<Output = F::Output> {
-        TICKET.scope(self, future)
+        let step = poll_fn(|_| {
+            TICKET.with(Self::add_lag);
+            Poll::<Result<Infallible, F::Output>>::Pending
+        });
+        // `try_join` polls both in order. Unlike an async function, it stores `future` only once.
+        TICKET
+            .scope(self, try_join(step, future.map(Err::<Infallible, _>)).map(|Err(output)| output))
+    }
+
+    /// Adds the lag of a step that has just ended, which cannot exceed the duration of the step.
+    fn add_lag(&self) {
+        let Some(progress) = self.progress.get() else { return };
+        let polled_at = Instant::now();
+        self.lag.update(|lag| lag + self.pacer.lag.latest().min(polled_at - progress.polled_at));
+        self.progress.set(Some(Progress { polled_at, ..progress }));
     }
 
     fn is_new_work(&self) -> bool {
-        self.priorities.get() == 0
+        self.progress.get().is_none()
     }
 }
 
@@ -120,19 +163,38 @@ impl Drop for Ticket {
 /// Marks the purchase of this task as work in progress, until it is dropped.
 #[must_use = "dropping this ends the priority"]
 pub struct Priority {
-    has_ticket: bool,
+    /// The ticket's lag at the start. `None` if the task has no ticket.
+    initial_lag: Option<Duration>,
 }
 
 /// Gives this task priority over new work.
 pub fn prioritize() -> Priority {
-    let has_ticket = TICKET.try_with(|ticket| ticket.priorities.update(|count| count + 1)).is_ok();
-    Priority { has_ticket }
+    let initial_lag = TICKET.try_with(|ticket| {
+        let start = || Progress { guards: 0, polled_at: Instant::now() };
+        let progress = ticket.progress.get().unwrap_or_else(start);
+        ticket.progress.set(Some(Progress { guards: progress.guards + 1, ..progress }));
+        ticket.lag.get()
+    });
+    Priority { initial_lag: initial_lag.ok() }
+}
+
+impl Priority {
+    /// An estimate of how long the event loop has delayed this task since it got the priority.
+    /// `None` outside a server.
+    #[must_use]
+    pub fn lag(&self) -> Option<Duration> {
+        let lag = TICKET.try_with(|ticket| ticket.lag.get()).ok()?;
+        Some(lag.saturating_sub(self.initial_lag?))
+    }
 }
 
 impl Drop for Priority {
     fn drop(&mut self) {
-        if self.has_ticket {
-            TICKET.try_with(|ticket| ticket.priorities.update(|count| count - 1)).ok();
+        let end = |progress: Option<Progress>| {
+            progress.filter(|it| it.guards > 1).map(|it| Progress { guards: it.guards - 1, ..it })
+        };
+        if self.initial_lag.is_some() {
+            TICKET.try_with(|ticket| ticket.progress.update(end)).ok();
         }
     }
 }

@@ -20,6 +20,14 @@ pub fn start() {
     }
 }
 
+/// Whether sleeps are precise.
+pub(super) fn is_started() -> bool {
+    #[cfg(target_os = "linux")]
+    return timerfd::is_started();
+    #[cfg(not(target_os = "linux"))]
+    false
+}
+
 /// Sleeps until `deadline`, and never wakes early.
 ///
 /// # Cancellation

@@ -44,6 +44,11 @@ const RATIO: Kind = Kind::Histogram(&[
 const SCHEDULER_SECONDS: Kind =
     Kind::Histogram(&[0.001, 0.005, 0.025, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0]);
 
+/// Buckets for the lag of the event loop, in seconds: from the wake-up of a thread to a pause.
+const LAG_SECONDS: Kind = Kind::Histogram(&[
+    0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 1.0, 10.0,
+]);
+
 definitions! {
     HTTP_REQUEST_DURATION: "http_server_request_duration_seconds", HTTP_SECONDS,
         "Measures HTTP request latency, until the response headers are sent. Status 499 means that \
@@ -57,6 +62,9 @@ definitions! {
     SCHEDULER_WAIT: "locklab_scheduler_wait_seconds", SCHEDULER_SECONDS,
         "Measures how long a new purchase (`request`) or a `retry` waited because Locklab had more \
          work than CPU. This is Locklab's own delay, and not the cost of a lock.";
+    EVENT_LOOP_LAG: "locklab_event_loop_lag_seconds", LAG_SECONDS,
+        "Measures how late a task runs that is ready, because Locklab's thread is busy or has no \
+         CPU. It is sampled every 10 ms while there are purchases.";
     PURCHASES: "locklab_purchases_total", Kind::Counter,
         "Counts completed purchases, by strategy and outcome. Shed, cancelled and invalid \
          requests and idempotent replays are not counted.";
@@ -76,12 +84,17 @@ definitions! {
     LOST_UPDATES: "locklab_lost_updates_total", Kind::Counter,
         "Counts sold units that reappeared in stock because one purchase overwrote another \
          purchase's update.";
+    LOCK_PURCHASES: "locklab_lock_purchases_total", Kind::Counter,
+        "Counts completed purchases under a lock, a row lock or `queue`. A purchase is `contended` \
+         if it found the lock held, or waited behind another purchase. With several processes, \
+         the contended share is a lower bound.";
     LOCK_ATTEMPTS: "locklab_lock_attempts_total", Kind::Counter,
         "Counts attempts to acquire a lock, by outcome. The label value `unknown` means that the \
          lock service's reply was lost. A handover under `retry=fifo` is not an attempt.";
     LOCK_ACQUISITIONS: "locklab_lock_acquisitions_total", Kind::Counter,
         "Counts lock requests by their final outcome, after any retries. A purchase that locks \
-         several products counts once per product.";
+         several products counts once per product, and once for all its rows. The outcome \
+         `no_capacity` means that the request ended in one of Locklab's own queues or pools.";
     LOCK_ACQUISITION_RETRIES: "locklab_lock_acquisition_retries", RETRIES,
         "Measures the number of retries per lock request, by retry policy.";
     LOCK_WAITERS: "locklab_lock_waiters", Kind::Gauge,
@@ -101,6 +114,9 @@ definitions! {
     LOCK_HOLD: "locklab_lock_hold_seconds", FINE_LOCK_SECONDS,
         "Measures how long a request held a lock. This includes the time to release the lock or \
          hand it over.";
+    LOCK_HOLD_LAG: "locklab_lock_hold_lag_seconds", LAG_SECONDS,
+        "Estimates how much of a hold was Locklab's own delay. It adds up the event loop lag of \
+         each step that the holder waited for.";
     LOCK_HOLD_TTL_RATIO: "locklab_lock_hold_ttl_ratio", RATIO,
         "Measures a lock's age at release, as a fraction of its TTL. A value above 1 means that \
          the lock had already expired. Renewed locks are not measured.";

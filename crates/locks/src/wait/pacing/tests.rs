@@ -140,3 +140,28 @@ async fn blocked_retry_gate_delays_only_paced_tasks() {
     options.gone.cancel();
     assert_eq!(disconnecting.await, (0, options.wait / 2), "its client has disconnected");
 }
+
+/// `advance` moves the clock while no task runs, as a busy thread does.
+#[tokio::test(start_paused = true)]
+async fn lag_is_sampled_below_the_gates_and_charged_to_holders() {
+    const LAG: Duration = Duration::from_millis(3);
+    let samples = Arc::<Samples>::default();
+    let lag = Histogram::from_arc(Arc::clone(&samples));
+    let pacer = Pacer::new(PacerMetrics { lag, ..PacerMetrics::noop() });
+    let ticket = pacer.admit().await;
+    while !samples.0.lock().last().is_some_and(|lag| *lag > 0.0) {
+        time::advance(LAG).await;
+    }
+    let lag = pacer.lag.latest();
+    let holder = ticket.scope(async {
+        time::advance(lag / 4).await;
+        let priority = prioritize();
+        time::advance(lag / 2).await;
+        priority.lag()
+    });
+    assert_eq!(holder.await, Some(lag / 2), "only during the hold, and at most the whole step");
+
+    time::sleep(Duration::from_secs(1)).await;
+    assert_eq!(pacer.lag.latest(), Duration::ZERO);
+    assert!(pacer.lag.claim_sampling(), "an idle server takes no samples");
+}
