@@ -265,14 +265,14 @@ impl PurchaseRequest {
         let span_guard = span::Unanswered;
         async move {
             let Self { strategy, ref mut order, .. } = self;
-            let receipt = match self.idempotency_key.take() {
+            let (receipt, contended) = match self.idempotency_key.take() {
                 Some(key) => app.shop.purchase_idempotent_under(strategy, order, key).await,
-                None => app.shop.purchase_under(strategy, order).await,
+                None => app.shop.purchase_with_contention(strategy, order).await,
             };
             app.log.note_under(strategy, order, &receipt);
             span::end(&receipt);
             drop((gauge_guard, permit));
-            let reply = self.reply(&app, receipt);
+            let reply = self.reply(&app, receipt, contended);
             match &reply {
                 Ok(response) => span_guard.answer(response.status().as_u16(), ""),
                 Err(problem) => span_guard.answer(problem.status().as_u16(), &problem.detail),
@@ -282,7 +282,12 @@ impl PurchaseRequest {
     }
 
     /// Builds the response from the order's receipt.
-    fn reply(self, app: &ApiState, receipt: Receipt) -> Result<Response, Problem> {
+    fn reply(
+        self,
+        app: &ApiState,
+        receipt: Receipt,
+        contended: Option<bool>,
+    ) -> Result<Response, Problem> {
         let status = status(receipt.outcome, self.strict);
         let is_shed = matches!(receipt.failure, Some(Failure::QueueFull(_)));
         if is_shed || status.is_server_error() {
@@ -291,9 +296,6 @@ impl PurchaseRequest {
             return Err(if is_configured { problem } else { problem.permanent() });
         }
         let is_replayed = receipt.repeated;
-        // Clients know how the other strategies wait, and derive this from `retries` and `outcome`.
-        let added = Some(self.strategy).filter(|it| it.is_added());
-        let contended = added.and_then(|it| app.shop.was_contended(it, &self.order, &receipt));
         let timing = server_timing(&receipt);
         let mut reply = PurchaseReply::new(self.strategy, &self.order, self.is_cart, receipt);
         reply.contended = contended;

@@ -28,6 +28,7 @@ use crate::{
         recorder::{OrderRecorder, Recorder},
     },
     order::{Order, receipt::Receipt},
+    shop::wait_observer::WaitObserver,
     stock::{Stock, ledger::Sold},
 };
 use locklab_locks::{
@@ -71,6 +72,19 @@ pub trait LockFreeStrategy: Send + Sync {
         receipt: &mut Receipt,
         recorder: &mut OrderRecorder,
     );
+
+    /// Like [`Self::sell`], for Locklab's own strategies that make a purchase wait.
+    #[doc(hidden)]
+    async fn sell_observed(
+        &self,
+        order: &Order,
+        stock: &dyn Stock,
+        receipt: &mut Receipt,
+        recorder: &mut OrderRecorder,
+        _observer: &WaitObserver<'_>,
+    ) {
+        self.sell(order, stock, receipt, recorder).await;
+    }
 
     /// Waits for the strategy's in-flight work to finish. Called after the last order.
     async fn close(&self) {}

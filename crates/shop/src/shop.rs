@@ -23,10 +23,11 @@ pub mod reset;
 mod revoke;
 mod stock_access;
 mod stuck_locks;
+pub(crate) mod wait_observer;
 
 use std::sync::Arc;
 
-use futures_util::future::BoxFuture;
+use futures_util::{FutureExt, future::BoxFuture};
 use tokio::{
     sync::Notify,
     time::{self, Duration, Instant},
@@ -35,13 +36,14 @@ use tokio::{
 use self::{
     attempt_limit::AttemptLimit, buyer_locks::BuyerLocks, fifo::LockQueues,
     locked_purchase::LockedPurchase, reset::Resets, stuck_locks::StuckLocks,
+    wait_observer::WaitObserver,
 };
 use crate::{
     history::{EventKind, recorder::Recorder},
     lock_free::{Dependencies, oversell_attribution::Oversells},
     order::{
         Order,
-        receipt::{Failure, LOCK_WAS_BUSY, Receipt, failed_at},
+        receipt::{Failure, Receipt, failed_at},
     },
     outcome::Outcome,
     product::{Item, Product},
@@ -62,7 +64,7 @@ use locklab_locks::{
     lease::{claims::Claims, manager::LockManager},
     mistake::Mistake,
     step::Step,
-    wait::{RetryPolicy, pacing},
+    wait::pacing,
 };
 
 /// How long to wait after a lost reply: by then, there is a new connection to the store.
@@ -198,14 +200,31 @@ impl Shop {
         strategy: StrategyKey,
         order: &'a Order,
     ) -> BoxFuture<'a, Receipt> {
+        Box::pin(self.purchase_with_contention(strategy, order).map(|(receipt, _)| receipt))
+    }
+
+    /// Like [`Self::purchase_under`], and also tells whether the purchase found its lock held or
+    /// waited behind another. `None` if no purchase waits under this strategy, and for a replay.
+    /// Internal to Locklab.
+    #[doc(hidden)]
+    pub fn purchase_with_contention<'a>(
+        &'a self,
+        strategy: StrategyKey,
+        order: &'a Order,
+    ) -> BoxFuture<'a, (Receipt, Option<bool>)> {
         Box::pin(async move {
-            let receipt = self.execute(strategy, order).await;
-            self.record_metrics(strategy, order, &receipt);
-            receipt
+            let observer = WaitObserver::new(strategy, order, &self.metrics);
+            let receipt = self.execute(strategy, order, &observer).await;
+            self.complete(strategy, order, receipt, observer.is_contended())
         })
     }
 
-    async fn execute(&self, strategy: StrategyKey, order: &Order) -> Receipt {
+    async fn execute(
+        &self,
+        strategy: StrategyKey,
+        order: &Order,
+        observer: &WaitObserver<'_>,
+    ) -> Receipt {
         let started = Instant::now();
         let mut receipt = Receipt::blank(order.items.len());
         let store = order.store();
@@ -227,6 +246,7 @@ impl Shop {
                     stock,
                     rows: self.stocks.in_sql(store),
                     metrics: &self.metrics.of(strategy).lock,
+                    observer,
                     receipt: &mut receipt,
                     recorder: &mut recorder,
                 };
@@ -243,7 +263,13 @@ impl Shop {
                 receipt.fail(failed_at(Step::Acquire)(error));
             }
             StrategyImpl::LockFree(lock_free) => {
-                lock_free.sell(order, stock, &mut receipt, &mut recorder).await;
+                let receipt = &mut receipt;
+                let recorder = &mut recorder;
+                match strategy.has_waiters() {
+                    true => lock_free.sell_observed(order, stock, receipt, recorder, observer),
+                    false => lock_free.sell(order, stock, receipt, recorder),
+                }
+                .await;
                 receipt.lock_acquired = receipt.outcome != Outcome::Busy;
                 receipt.paused = order.faults.paused();
             }
@@ -277,7 +303,26 @@ impl Shop {
         Ok(stock)
     }
 
-    fn record_metrics(&self, strategy: StrategyKey, order: &Order, receipt: &Receipt) {
+    /// Records the metrics of an order that has ended, and returns its result.
+    fn complete(
+        &self,
+        strategy: StrategyKey,
+        order: &Order,
+        receipt: Receipt,
+        is_contended: bool,
+    ) -> (Receipt, Option<bool>) {
+        self.record_metrics(strategy, order, &receipt, is_contended);
+        let is_known = strategy.has_waiters() && !receipt.repeated;
+        (receipt, is_known.then_some(is_contended))
+    }
+
+    fn record_metrics(
+        &self,
+        strategy: StrategyKey,
+        order: &Order,
+        receipt: &Receipt,
+        is_contended: bool,
+    ) {
         if let Some(Failure::Absent(product)) = &receipt.failure
             && *product == Product::default()
         {
@@ -292,6 +337,7 @@ impl Shop {
             return;
         }
         metrics.purchases[receipt.outcome].increment(1);
+        self.metrics.waits[strategy].purchases[is_contended].increment(1);
         self.stuck_locks.note(strategy, order, receipt);
         if receipt.outcome == Outcome::Fenced {
             metrics.lock.fencing_rejections.increment(1);
@@ -299,28 +345,6 @@ impl Shop {
         for sold in &receipt.sales {
             metrics.sales.written(sold);
         }
-    }
-
-    /// Whether a purchase found its lock held. `None` if it took no lock, or if it waited in a
-    /// queue, which leaves no trace on the receipt. Internal to Locklab.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn was_contended(
-        &self,
-        strategy: StrategyKey,
-        order: &Order,
-        receipt: &Receipt,
-    ) -> Option<bool> {
-        let lock = self.lock_manager_under(strategy)?.lock();
-        let policy = order.patience.policy;
-        let is_queued =
-            policy == RetryPolicy::Fifo || policy == RetryPolicy::Notify && lock.has_queue();
-        let is_known = strategy.row().has_lock() && !is_queued && !receipt.repeated;
-        is_known.then(|| {
-            receipt.retries > 0
-                || receipt.outcome == Outcome::Busy
-                || receipt.degraded.as_deref() == Some(LOCK_WAS_BUSY)
-        })
     }
 
     /// The stock and the ledger of a product, read at one instant. `None`: the product was never

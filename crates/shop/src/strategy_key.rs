@@ -80,6 +80,13 @@ impl StrategyKey {
         self.added().is_some_and(|it| it.is_custom)
     }
 
+    /// Whether a purchase may have to wait for another: for a lock, for a row or in a queue.
+    #[must_use]
+    pub fn has_waiters(self) -> bool {
+        let row = self.row();
+        row.has_lock() || self == StrategyId::Queue || row.locks_rows() && !self.is_custom()
+    }
+
     #[inline]
     fn added(self) -> Option<&'static AddedStrategy> {
         self.index().checked_sub(STRATEGIES.len()).map(|index| &added()[index])

@@ -53,8 +53,10 @@ async fn a_reset_frees_only_the_lock_of_its_store() {
         let busy = server.post(&buy(lock)).await.assert_outcome("busy");
         server.reset_for(lock, "p", 1).await;
         let sold = server.post(&buy(lock)).await.assert_outcome("sold");
-        let expected = [true, false].map(|it| (lock != "safe").then_some(it));
-        assert_eq!([busy, sold].map(|it| it.json["contended"].as_bool()), expected);
+        assert_eq!(
+            [busy, sold].map(|it| it.json["contended"].as_bool()),
+            [Some(true), Some(false)]
+        );
     }
 }
 

@@ -1,6 +1,7 @@
 //! Metrics, logs, traces, alerts and dashboards.
 
 mod alert_rules;
+mod contention;
 mod dashboard_queries;
 mod dashboard_totals;
 mod dashboards_show_data;

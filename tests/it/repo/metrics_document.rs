@@ -44,11 +44,12 @@ and [alerts](alerts.md) need a 1 s scrape interval.
 | label | value | meaning |
 |---|---|---|
 | shed `reason` | `draining` | The server was shutting down. |
-| | `overload` | Too many purchases were in flight (`--max-in-flight`). |
+| | `overload` | Locklab was at a [resource limit](running.md#resource-limits), such as `--max-in-flight`. |
 | | `forsaken` | The server was overloaded, and cancelled a purchase whose client had disconnected. |
 | | `queue_full` | The queue of `lock=queue` was full (`--queue-max`). |
 | acquire `outcome` | `contended` | The lock was held. Waiting in the [queue of `retry=fifo`](http.md#lease-handover) does not count as an attempt. |
 | | `late` | The lock was granted, but expired before the reply arrived. |
+| | `no_capacity` | The request ended in one of Locklab's own queues or pools, before it reached the lock. |
 | | `split` | No client got a majority of the Redlock nodes. |
 | | `unknown` | The reply was lost, so the lock may have been granted. |
 | release `outcome` | `expired` | The lease had ended, and the lock was free. |

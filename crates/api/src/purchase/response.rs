@@ -57,8 +57,8 @@ pub struct PurchaseReply {
     /// How many times the request retried acquiring the lock. If the strategy uses no lock, this
     /// counts retries of the sale.
     retries: u32,
-    /// Whether the request found the lock of an added strategy held. It is absent for other
-    /// strategies, for a replay, and if the retry policy waits in a queue, as `fifo` does.
+    /// Whether the request found the lock held, or waited behind another purchase. It is absent for
+    /// a replay, and for strategies under which no purchase waits, such as `none` and `atomic`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub contended: Option<bool>,

@@ -54,6 +54,7 @@ use crate::{
         span,
     },
     outcome::Outcome,
+    shop::wait_observer::WaitObserver,
     stock::{
         Stock,
         idempotency::{IdempotencyKey, IdempotencyRecord, IdempotencyState, StoredResult},
@@ -94,14 +95,24 @@ impl LockFreeStrategy for Queue {
         receipt: &mut Receipt,
         recorder: &mut OrderRecorder,
     ) {
-        match self.enqueue_and_wait(order, stock, receipt, recorder).instrument(span::queue()).await
-        {
-            Ok(answer) if answer.order_id.as_ref().is_none_or(|id| id == order.id.as_str()) => {
-                receipt.accept(answer);
-            }
-            Ok(answer) => receipt.repeat(answer, order.key.as_ref()),
-            Err(failure) => receipt.fail(failure),
-        }
+        self.purchase(order, stock, receipt, recorder, None).await;
+    }
+
+    async fn sell_observed(
+        &self,
+        order: &Order,
+        stock: &dyn Stock,
+        receipt: &mut Receipt,
+        recorder: &mut OrderRecorder,
+        observer: &WaitObserver<'_>,
+    ) {
+        self.purchase(order, stock, receipt, recorder, Some(observer)).await;
+        let result = match &receipt.failure {
+            Some(failure) if failure.is_rejection() => return,
+            Some(failure @ Failure::Backend { .. }) => Err(failure),
+            _ => Ok(receipt.outcome != Outcome::Busy),
+        };
+        observer.record_wait(result, receipt.wait);
     }
 
     async fn close(&self) {
@@ -124,6 +135,24 @@ impl Queue {
         Self { redis, tickets, consumers, full_queues: FullQueues::default(), acknowledgements }
     }
 
+    async fn purchase(
+        &self,
+        order: &Order,
+        stock: &dyn Stock,
+        receipt: &mut Receipt,
+        recorder: &mut OrderRecorder,
+        observer: Option<&WaitObserver<'_>>,
+    ) {
+        let answer = self.enqueue_and_wait(order, stock, receipt, recorder, observer);
+        match answer.instrument(span::queue()).await {
+            Ok(answer) if answer.order_id.as_ref().is_none_or(|id| id == order.id.as_str()) => {
+                receipt.accept(answer);
+            }
+            Ok(answer) => receipt.repeat(answer, order.key.as_ref()),
+            Err(failure) => receipt.fail(failure),
+        }
+    }
+
     /// Enqueues the order, and waits for its result. When the wait times out, "busy" becomes the
     /// result, unless there is one by then.
     async fn enqueue_and_wait(
@@ -132,6 +161,7 @@ impl Queue {
         stock: &dyn Stock,
         receipt: &mut Receipt,
         recorder: &mut OrderRecorder,
+        observer: Option<&WaitObserver<'_>>,
     ) -> Result<StoredResult, Failure> {
         let failed = failed_at(Step::Enqueue);
         let item = &order.items[0];
@@ -150,7 +180,7 @@ impl Queue {
         // consumer.
         let waiting = self.consumers.join(&item.product, order.ttl, order.delay);
         let ticket = Ticket::new(key.clone(), order);
-        let (entry, is_unique) = match self.enqueue(order, &ticket).await {
+        let (entry, is_unique) = match self.enqueue(order, &ticket, observer).await {
             Ok(enqueued) => enqueued,
             Err(failure) => {
                 drop(reservation);
@@ -163,6 +193,7 @@ impl Queue {
                 return Err(failure);
             }
         };
+        let _waiting = observer.map(WaitObserver::wait);
         recorder.flush();
         // Under an idempotency key, there may be a result from before the subscription.
         let mut check_now = order.key.is_some();
@@ -259,13 +290,19 @@ impl Queue {
         &self,
         order: &Order,
         ticket: &Ticket,
+        observer: Option<&WaitObserver<'_>>,
     ) -> Result<(Option<Entry>, bool), Failure> {
         let mut may_be_enqueued = false;
         for _ in 0..ENQUEUES_MAX {
             let product = &order.items[0].product;
             let enqueued = self.tickets.enqueue(product, ticket, order.patience.wait).await;
             match order.faults.reply(Step::Enqueue, enqueued) {
-                Ok(Enqueued::Waiting(entry)) => return Ok((Some(entry), !may_be_enqueued)),
+                Ok(Enqueued::Waiting(entry, ahead)) => {
+                    if let Some(observer) = observer.filter(|_| ahead > 0) {
+                        observer.set_contended();
+                    }
+                    return Ok((Some(entry), !may_be_enqueued));
+                }
                 Err(error) if error.is_unknown() => may_be_enqueued = true,
                 // An earlier attempt may have succeeded, and even be what fills the queue.
                 _ if may_be_enqueued => break,

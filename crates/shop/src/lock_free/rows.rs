@@ -20,6 +20,7 @@ use crate::{
         receipt::{Failure, Receipt, failed_at},
         span,
     },
+    shop::{contention::Waiting, wait_observer::WaitObserver},
     stock::{
         Stock, WriteOutcome,
         ledger::{ItemResult, Sold, StockSnapshot},
@@ -56,10 +57,40 @@ impl LockFreeStrategy for Rows {
         receipt: &mut Receipt,
         recorder: &mut OrderRecorder,
     ) {
+        self.purchase(order, receipt, recorder, None).await;
+    }
+
+    async fn sell_observed(
+        &self,
+        order: &Order,
+        _: &dyn Stock,
+        receipt: &mut Receipt,
+        recorder: &mut OrderRecorder,
+        observer: &WaitObserver<'_>,
+    ) {
+        self.purchase(order, receipt, recorder, Some(observer)).await;
+        observer.record_retries(receipt.retries);
+    }
+}
+
+impl Rows {
+    /// Sells from the rows of this database.
+    #[must_use]
+    pub fn new(client: Arc<SqlClient>, read_mode: ReadMode) -> Self {
+        Self { admission: Admission::new(client.pool_size()), client, reading: read_mode }
+    }
+
+    async fn purchase(
+        &self,
+        order: &Order,
+        receipt: &mut Receipt,
+        recorder: &mut OrderRecorder,
+        observer: Option<&WaitObserver<'_>>,
+    ) {
         let until = Instant::now() + order.patience.wait;
         let attempts = Attempts::begin(receipt, recorder);
         let attempt = || async {
-            let (rollback, result) = match self.attempt(order, until, &attempts).await {
+            let (rollback, result) = match self.attempt(order, until, &attempts, observer).await {
                 Err(rollback @ Failure::Backend { error: BackendError::Undone { .. }, .. }) => {
                     (Some(rollback), Ok(None))
                 }
@@ -71,14 +102,6 @@ impl LockFreeStrategy for Rows {
         let result = wait::retry(&order.patience, &mut order.patience.rng(), attempt).await;
         attempts.into_inner().end(order, result).await;
     }
-}
-
-impl Rows {
-    /// Sells from the rows of this database.
-    #[must_use]
-    pub fn new(client: Arc<SqlClient>, read_mode: ReadMode) -> Self {
-        Self { admission: Admission::new(client.pool_size()), client, reading: read_mode }
-    }
 
     /// Makes one attempt. Returns the write's outcome and when it was sent, or `None` on a
     /// conflict.
@@ -87,6 +110,7 @@ impl Rows {
         order: &Order,
         until: Instant,
         attempts: &Mutex<Attempts<'_>>,
+        observer: Option<&WaitObserver<'_>>,
     ) -> AttemptResult {
         let faults = &order.faults;
         let paused = faults.paused();
@@ -99,6 +123,8 @@ impl Rows {
         }
         faults.inject(Step::Read).await.map_err(failed_at(Step::Read))?;
         let since_ns = attempts.lock().recorder.now();
+        let wait_started = Instant::now();
+        let waiting = observer.map(WaitObserver::wait).unwrap_or_default();
         let read = async {
             let permit = self.admit(order, until, read_mode).await?;
             Ok((permit, self.read(order, until, read_mode).await?))
@@ -108,11 +134,25 @@ impl Rows {
         // Apart from that, the buyer has waited for the rows.
         attempts.lock().spent += faults.paused() - paused;
         let read = read.ok_or_else(client_gone_error).and_then(|read| read);
-        let (_permit, (transaction, rows)) = read.map_err(failed_at(Step::Read))?;
+        let read = read.map_err(failed_at(Step::Read));
+        if let Some(observer) = observer {
+            waiting.iter().for_each(|waiting| observer.check_queue(waiting));
+            if read.as_ref().is_err_and(is_row_conflict) {
+                observer.set_contended();
+            }
+            observer.record_wait(read.as_ref().map(|_| true), wait_started.elapsed());
+        }
+        let (_permit, (transaction, rows)) = read?;
+        let _holding: Vec<_> = waiting.iter().map(Waiting::hold).collect();
+        waiting.into_iter().for_each(Waiting::granted);
         // An optimistic purchase needs a second connection, and its read ages while it waits.
-        let _priority = pacing::prioritize();
+        let priority = pacing::prioritize();
         let started = Instant::now();
-        let result = self.sell(order, until, (transaction, rows), since_ns, attempts).await;
+        let result =
+            self.sell(order, until, (transaction, rows), since_ns, attempts, observer).await;
+        if let Some(observer) = observer {
+            observer.record_hold(started.elapsed(), &priority);
+        }
         let mut attempts = attempts.lock();
         attempts.spent += started.elapsed();
         if self.reading == ReadMode::ForUpdate {
@@ -184,6 +224,7 @@ impl Rows {
         (transaction, rows): (Option<Transaction>, Vec<Option<ProductRow>>),
         since_ns: u64,
         attempts: &Mutex<Attempts<'_>>,
+        observer: Option<&WaitObserver<'_>>,
     ) -> AttemptResult {
         let checked = match rows.iter().position(Option::is_none) {
             Some(item) => Err(WriteOutcome::Absent { item }),
@@ -205,6 +246,7 @@ impl Rows {
                 return Ok(Some((checked, since_ns)));
             }
         };
+        let inside = observer.map(WaitObserver::enter);
         let since_ns = work(order, attempts).await?;
         let written = async {
             let mut transaction = match transaction {
@@ -218,7 +260,12 @@ impl Rows {
                 }
             };
             let strategy = attempts.lock().recorder.strategy;
-            match self.write(&mut transaction, strategy, order, &rows).await.transpose() {
+            let written = self.write(&mut transaction, strategy, order, &rows).await;
+            // Before the commit, whose reply may arrive after the grant of the next holder.
+            if let Some((observer, inside)) = observer.zip(inside) {
+                observer.leave(inside);
+            }
+            match written.transpose() {
                 Some(written) => transaction.end(written).await.map(Some),
                 None => {
                     transaction.give_up().await;
@@ -305,6 +352,12 @@ fn check(order: &Order, rows: &[ProductRow]) -> Result<(), WriteOutcome> {
 }
 
 fn client_gone_error() -> BackendError {
-    let cause = "the client is no longer waiting".into();
-    BackendError::Contended { backend: "the database", cause }
+    BackendError::no_capacity("the database", "the client is no longer waiting")
+}
+
+/// Whether another transaction has kept a read from its rows.
+fn is_row_conflict(failure: &Failure) -> bool {
+    let Failure::Backend { error, .. } = failure else { return false };
+    matches!(error, BackendError::Contended { .. } | BackendError::Undone { .. })
+        && !error.is_no_capacity()
 }

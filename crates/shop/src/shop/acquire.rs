@@ -166,9 +166,15 @@ impl LockedPurchase<'_> {
             Some(acquisition) => acquisition,
             None => self.contend(item, product, until, group).await,
         };
+        // A queue grants the lock without saying whether the purchase had to wait for it.
+        let has_queue = self.manager.lock().has_queue();
+        if fifo_permit.is_some() || has_queue && order.patience.policy == RetryPolicy::Notify {
+            self.observer.check_queue(&waiter_guard);
+        }
         let lease = self.conclude(acquisition, started)?;
+        let holding = (has_queue || fifo_permit.is_some()).then(|| waiter_guard.hold());
         waiter_guard.granted();
-        Some(self.register(item, lease, fifo_permit))
+        Some(ItemLock { holding, ..self.register(item, lease, fifo_permit) })
     }
 
     fn uses_fifo(&self, group: Option<&Group>) -> bool {
@@ -183,6 +189,7 @@ impl LockedPurchase<'_> {
     /// holder has left it.
     async fn wait_in_fifo(&self, item: usize, until: Instant) -> FifoWait {
         let Some(mut fifo_permit) = self.fifo_permit(item, until).await else {
+            self.observer.set_contended();
             let result = self.check_for_outage(item).await.map(|()| None);
             return FifoWait {
                 fifo_permit: None,
@@ -232,26 +239,29 @@ impl LockedPurchase<'_> {
         until: Instant,
         group: Option<&Group>,
     ) -> Acquisition {
-        let Self { strategy, order, manager, shop, stock, metrics, .. } = *self;
+        let Self { strategy, order, manager, shop, stock, metrics, observer, .. } = *self;
         let product = &order.items[item].product;
         let wait = until.saturating_duration_since(Instant::now());
         let retry_options = RetryOptions { wait, ..order.patience.clone() };
         let options = &order.lease_options();
+        let is_notified = matches!(retry_options.policy, RetryPolicy::Notify | RetryPolicy::Fifo);
         let last_attempt = &Mutex::new(LastAttempt::default());
         let attempt = |limit: Option<_>| async move {
-            let mut permit = None;
-            // An attempt that waits in the backend's queue would keep its permit from the others.
-            if limit.is_none() && attempt_limit::applies_to(strategy, order) {
-                // Both are boxed, so that other purchases need no room for them.
-                match Box::pin(shop.attempt_limits[strategy].admit(strategy, order, until)).await {
-                    Ok(granted) => permit = Some(Box::new(granted)),
-                    Err(error) => {
-                        metrics.attempts[Attempted::of_error(&error)].increment(1);
-                        return last_attempt
-                            .lock()
-                            .update(strategy, order, Err(error))
-                            .map(|_| None);
-                    }
+            let mut admitted = None;
+            // The SQL locks have an admission of their own for their queues.
+            let is_self_limited = limit.is_some() && manager.lock().shares_sessions();
+            if !is_self_limited && attempt_limit::applies_to(strategy) {
+                let admit = shop.attempt_limits[strategy].admit(
+                    strategy,
+                    order,
+                    limit.map(|_| name),
+                    until,
+                );
+                // Boxed, so that other purchases need no room for it.
+                admitted = Box::pin(admit).await.map_err(failed_at(Step::Acquire))?;
+                if admitted.is_none() {
+                    observer.set_contended();
+                    return Ok(None);
                 }
             }
             // Read before the lease is requested, at each attempt: see `Generation`.
@@ -259,11 +269,36 @@ impl LockedPurchase<'_> {
             let requested_at = Instant::now();
             let scoped = lock_scope::scoped(manager, strategy, generation.lineage());
             let manager = scoped.as_deref().unwrap_or(manager);
-            let acquired = manager.attempt_in(name, options, group, limit).await;
-            if let (Some(permit), Ok(_)) = (permit, &acquired) {
-                permit.replied();
+            let acquired = loop {
+                let has_permit = admitted.as_ref().is_some_and(|it| it.permit.is_some());
+                let queue_limit = limit.filter(|_| !has_permit);
+                let acquired = manager.attempt_in(name, options, group, queue_limit).await;
+                let permit = admitted.as_mut().and_then(|it| it.permit.take());
+                if let (Some(permit), Ok(_)) = (permit, &acquired) {
+                    permit.replied();
+                }
+                let is_gone = order.patience.gone.is_cancelled();
+                let is_busy = matches!(acquired, Ok(Acquired::Busy | Acquired::Outvoted { .. }));
+                if is_busy && queue_limit.is_some() && is_gone {
+                    // A disconnect has ended the wait, which says nothing about the lock.
+                    return Ok(None);
+                }
+                if is_busy {
+                    observer.set_contended();
+                }
+                if !(is_busy && has_permit && limit.is_some() && !is_gone && Instant::now() < until)
+                {
+                    break acquired;
+                }
+            };
+            match acquired {
+                Err(error) if error.is_no_capacity() && limit.is_none() && is_notified => {
+                    // As an error, it passes a wake-up on to the next waiter.
+                    return Err(failed_at(Step::Acquire)(error));
+                }
+                Err(ref error) if error.is_no_capacity() => {}
+                _ => metrics.attempts[attempt_outcome(&acquired)].increment(1),
             }
-            metrics.attempts[attempt_outcome(&acquired)].increment(1);
             let lease = last_attempt.lock().update(strategy, order, acquired)?;
             Ok(lease.map(|lease| NewLease::new(lease, generation, requested_at)))
         };
@@ -289,16 +324,11 @@ impl LockedPurchase<'_> {
     }
 
     fn record_metrics(&self, acquisition: &Acquisition, waited: Duration) {
-        let result = match &acquisition.result {
-            Ok(Some(_)) => Attempted::Acquired,
-            Ok(None) => Attempted::Contended,
-            Err(Failure::Backend { error, .. }) => Attempted::of_error(error),
-            Err(_) => Attempted::Error,
-        };
+        let result = acquisition.result.as_ref().map(Option::is_some);
         let policy = self.order.patience.policy;
-        self.metrics.acquisitions[result].increment(1);
-        self.metrics.wait[result].record(waited);
-        if self.strategy.row().has_lock() {
+        if let Some(result) = self.observer.record_wait(result, waited)
+            && self.strategy.row().has_lock()
+        {
             self.shop.metrics.record_wait(policy, result, waited);
         }
         self.metrics.retries[policy].record(f64::from(acquisition.retries));
@@ -320,7 +350,7 @@ impl LockedPurchase<'_> {
         let owners = self.shop.recorder.lease_owners();
         let token = lease.token();
         let owner_guard = owners.enter_under(self.strategy, &items[item].product, token, Some(id));
-        ItemLock { lease, fifo_permit, owner_guard, priority: pacing::prioritize() }
+        ItemLock { lease, fifo_permit, owner_guard, holding: None, priority: pacing::prioritize() }
     }
 }
 

@@ -4,6 +4,10 @@
 //! commands would wait behind them, and time out although the backend is healthy. So the excess
 //! waits here. The limit grows for as long as attempts do not get slower, so a backend that is
 //! merely distant is not throttled.
+//!
+//! A wait in the backend's own queue has no permit, which it would keep from other products.
+//! Instead, only a few purchases wait there for each lock, as for the SQL locks, and each begins
+//! with an attempt that does not wait.
 
 use parking_lot::Mutex;
 use tokio::{
@@ -16,7 +20,15 @@ use crate::{
     strategy::server::{Backend, Store},
     strategy_key::StrategyKey,
 };
-use locklab_locks::{error::BackendError, wait::pacing};
+use locklab_locks::{
+    error::BackendError,
+    name::Name,
+    step::Step,
+    wait::{
+        admission::{Admission, Permit},
+        pacing,
+    },
+};
 
 /// The initial and the lowest limit.
 const LIMIT_MIN: usize = 8;
@@ -25,18 +37,25 @@ const LATENCY_TOLERANCE: u32 = 2;
 /// The minimum wait for a permit, because an order makes one attempt even at its deadline.
 const WAIT_MIN: Duration = Duration::from_secs(1);
 
-/// Whether the next attempt of an order needs a permit.
-pub(super) fn applies_to(strategy: StrategyKey, order: &Order) -> bool {
+/// Whether the next attempt of this task must be admitted.
+pub(super) fn applies_to(strategy: StrategyKey) -> bool {
     let row = strategy.row();
     // Redis is faster than Locklab, so a wait here would report Locklab's delay as the lock's.
     let uses_only_redis = row.backend == Backend::Redis && row.store == Store::Redis;
-    // An attempt with an injected pause would keep its permit from the others.
-    !uses_only_redis && order.faults.is_empty() && pacing::is_active()
+    !uses_only_redis && pacing::is_active()
 }
 
 pub(super) struct AttemptLimit {
     permits: Semaphore,
     window: Mutex<Window>,
+    backend_queues: Admission,
+}
+
+/// What an admitted attempt keeps while it runs.
+pub(super) struct Admitted<'a> {
+    pub(super) permit: Option<AttemptPermit<'a>>,
+    /// The right to wait in the backend's queue.
+    _place: Option<Permit>,
 }
 
 /// What is known since the last moment without any attempts.
@@ -55,15 +74,17 @@ impl Default for Window {
 
 impl Default for AttemptLimit {
     fn default() -> Self {
-        Self { permits: Semaphore::new(LIMIT_MIN), window: Mutex::default() }
+        let backend_queues = Admission::new(LIMIT_MIN as u32);
+        Self { permits: Semaphore::new(LIMIT_MIN), window: Mutex::default(), backend_queues }
     }
 }
 
 impl AttemptLimit {
-    /// Waits in FIFO order until an attempt of `order` may be sent.
+    /// Waits in FIFO order until an attempt of `order` may be sent. `queue` names the lock, if the
+    /// attempt may wait in the backend's queue. `None`: the order gave up behind others that do.
     ///
     /// # Errors
-    /// [`BackendError::Contended`]: the order gave up at `until`, or its client has disconnected.
+    /// There was no capacity until `until`, or until the client disconnected.
     ///
     /// # Cancellation
     /// Dropping the future leaves the queue.
@@ -71,15 +92,28 @@ impl AttemptLimit {
         &self,
         strategy: StrategyKey,
         order: &Order,
+        queue: Option<&Name>,
         until: Instant,
-    ) -> Result<AttemptPermit<'_>, BackendError> {
+    ) -> Result<Option<Box<Admitted<'_>>>, BackendError> {
+        let gone = &order.patience.gone;
+        let mut place = None;
+        if let Some(name) = queue {
+            place = self.backend_queues.admit(vec![name.clone()], until, gone).await;
+            if place.is_none() {
+                return Ok(None);
+            }
+        }
+        // An attempt with an injected pause would keep its permit from the others.
+        if order.faults.iter().any(|fault| fault.step == Step::Acquire) {
+            return Ok(Some(Box::new(Admitted { permit: None, _place: place })));
+        }
         let permit = time::timeout_at(until.max(Instant::now() + WAIT_MIN), self.acquire());
-        let permit = order.patience.gone.run_until_cancelled(permit).await;
-        permit.and_then(Result::ok).ok_or_else(|| BackendError::Contended {
-            backend: strategy.row().backend.into(),
-            cause: "too many lock requests are queued. Use fewer clients, or send a longer `wait`"
-                .into(),
-        })
+        let Some(Ok(permit)) = gone.run_until_cancelled(permit).await else {
+            let reason =
+                "too many lock requests are queued. Use fewer clients, or send a longer `wait`";
+            return Err(BackendError::no_capacity(strategy.row().backend.into(), reason));
+        };
+        Ok(Some(Box::new(Admitted { permit: Some(permit), _place: place })))
     }
 
     async fn acquire(&self) -> AttemptPermit<'_> {
@@ -190,5 +224,26 @@ mod tests {
         drop(attempts);
         assert_eq!(limit.permits.available_permits(), LIMIT_MIN);
         assert_eq!(limit.window.lock().attempts, 0);
+    }
+
+    /// Other products pass the waiters of a hot one, and a disconnect is not mistaken for a holder.
+    #[tokio::test(start_paused = true)]
+    async fn backend_queue_stays_short() {
+        let limit = AttemptLimit::default();
+        let strategy = StrategyKey::default();
+        let order = Order::of(strategy.base(), Name::default());
+        let [hot, other]: [Name; 2] = ["hot", "other"].map(|name| name.parse().unwrap());
+        let until = Instant::now() + WAIT_MIN;
+        let admit = |name| limit.admit(strategy, &order, name, until);
+        let mut queued = Vec::new();
+        while let Some(mut admitted) = admit(Some(&hot)).await.unwrap() {
+            admitted.permit.take().unwrap().replied();
+            queued.push(admitted);
+            assert!(queued.len() <= LIMIT_MIN);
+        }
+        assert!(admit(Some(&other)).await.unwrap().is_some());
+
+        let _permits = join_all((0..LIMIT_MIN).map(|_| limit.acquire())).await;
+        assert!(admit(None).await.is_err_and(|error| error.is_no_capacity()));
     }
 }

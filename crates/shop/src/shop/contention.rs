@@ -3,7 +3,10 @@
 
 use std::{
     collections::{BTreeSet, HashMap, hash_map::Entry},
-    sync::atomic::{AtomicU32, Ordering},
+    sync::{
+        Arc,
+        atomic::{AtomicU32, Ordering},
+    },
 };
 
 use metrics::{Counter, Gauge, Histogram};
@@ -18,15 +21,33 @@ use crate::{
 };
 use locklab_locks::metrics::{NOWHERE, Registry};
 
-/// The registry for the lock metrics of a strategy. A strategy that grants no lease gets one that
-/// discards everything, so that it has no such series.
-pub(super) fn lock_metrics_registry(registry: &Registry, id: StrategyKey) -> &Registry {
-    if id.row().family == Family::Lock { registry } else { &**NOWHERE }
+/// The registries for the lock metrics of a strategy. Those that do not apply to it discard
+/// everything, so that it has no such series.
+#[derive(Clone, Copy)]
+pub(super) struct LockRegistries<'a> {
+    /// Attempts, TTLs and releases.
+    pub leases: &'a Registry,
+    /// What row locks have too: retries, critical sections and handoffs.
+    pub holders: &'a Registry,
+    /// What the queue has too: waits, waiters and holds.
+    pub waiters: &'a Registry,
+}
+
+impl<'a> LockRegistries<'a> {
+    pub(super) fn new(registry: &'a Registry, id: StrategyKey) -> Self {
+        let registry_if = |applies| if applies { registry } else { &**NOWHERE };
+        let has_leases = id.row().family == Family::Lock;
+        Self {
+            leases: registry_if(has_leases),
+            holders: registry_if(has_leases || id.has_waiters() && id.row().locks_rows()),
+            waiters: registry_if(has_leases || id.has_waiters()),
+        }
+    }
 }
 
 /// The metrics, and the counts that they are computed from.
 pub struct ContentionTracker {
-    strategies: StrategyMap<StrategyContention>,
+    strategies: StrategyMap<Arc<StrategyContention>>,
 }
 
 /// The locks of one strategy.
@@ -47,6 +68,10 @@ struct StrategyContention {
 struct ProductContention {
     waiting: u32,
     in_critical_section: u32,
+    /// Holders, from their grant to the end of their release. Only counted if waiters can queue.
+    holders: u32,
+    /// Increases with each grant.
+    grants: u32,
     /// When a holder began to release the lock. `None` if there were no waiters then, or the lock
     /// has been granted since.
     released_at: Option<Instant>,
@@ -61,17 +86,17 @@ impl ContentionTracker {
 
     pub(super) fn with_registries<'a>(of: impl Fn(StrategyKey) -> &'a Registry) -> Self {
         let contention = |id: StrategyKey| {
-            let registry = lock_metrics_registry(of(id), id);
+            let LockRegistries { holders: registry, waiters, .. } = LockRegistries::new(of(id), id);
             let lock = [("lock", id.row().name)];
-            StrategyContention {
+            Arc::new(StrategyContention {
                 by_product: Mutex::default(),
-                waiters: def::LOCK_WAITERS.gauge(registry, &lock),
+                waiters: def::LOCK_WAITERS.gauge(waiters, &lock),
                 in_critical_section: def::CRITICAL_SECTIONS.gauge(registry, &lock),
                 peak: def::CRITICAL_SECTIONS_PEAK.gauge(registry, &lock),
                 overlaps: def::CRITICAL_SECTION_OVERLAPS.counter(registry, &lock),
                 handoff: def::LOCK_HANDOFF.histogram(registry, &lock),
                 peak_since_scrape: AtomicU32::default(),
-            }
+            })
         };
         Self { strategies: StrategyMap::from_fn(contention) }
     }
@@ -87,9 +112,12 @@ impl ContentionTracker {
         product: &'a Product,
     ) -> Waiting<'a> {
         let contention = &self.strategies[strategy];
-        contention.by_product.lock().entry(product.clone()).or_default().waiting += 1;
         contention.waiters.increment(1);
-        Waiting { contention, product, is_granted: false }
+        let mut by_product = contention.by_product.lock();
+        let counts = by_product.entry(product.clone()).or_default();
+        counts.waiting += 1;
+        let grants_while_free = (counts.holders == 0).then_some(counts.grants);
+        Waiting { contention, product, grants_while_free, is_granted: false }
     }
 
     /// Records that a holder starts to release or hand over a lock.
@@ -184,7 +212,7 @@ impl StrategyContention {
         let Entry::Occupied(mut entry) = by_product.entry(product.clone()) else { return None };
         let counts = entry.get_mut();
         let result = update(counts);
-        if counts.waiting == 0 && counts.in_critical_section == 0 {
+        if counts.waiting == 0 && counts.in_critical_section == 0 && counts.holders == 0 {
             entry.remove();
         }
         Some(result)
@@ -194,8 +222,10 @@ impl StrategyContention {
 /// Guard for a request that is waiting for a lock.
 #[must_use = "dropping this unregisters the waiter"]
 pub struct Waiting<'a> {
-    contention: &'a StrategyContention,
+    contention: &'a Arc<StrategyContention>,
     product: &'a Product,
+    /// The grants before the wait began. `None` if the lock was held then.
+    grants_while_free: Option<u32>,
     is_granted: bool,
 }
 
@@ -203,6 +233,29 @@ impl Waiting<'_> {
     /// Records that the lock was granted, by the lock service or by a handover.
     pub fn granted(mut self) {
         self.is_granted = true;
+    }
+
+    /// Whether another purchase of this process has held the lock at any time during this wait.
+    pub(super) fn has_met_holder(&self) -> bool {
+        self.contention.update(self.product, |counts| counts.grants) != self.grants_while_free
+    }
+
+    /// Counts the request as a holder, until the guard is dropped.
+    pub(crate) fn hold(&self) -> Holding {
+        self.contention.update(self.product, |counts| counts.holders += 1);
+        Holding { contention: Arc::clone(self.contention), product: self.product.clone() }
+    }
+}
+
+/// Guard for a request that holds a lock.
+pub(crate) struct Holding {
+    contention: Arc<StrategyContention>,
+    product: Product,
+}
+
+impl Drop for Holding {
+    fn drop(&mut self) {
+        self.contention.update(&self.product, |counts| counts.holders -= 1);
     }
 }
 
@@ -213,6 +266,7 @@ impl Drop for Waiting<'_> {
             counts.waiting -= 1;
             let released_at = counts.released_at.take();
             if self.is_granted {
+                counts.grants = counts.grants.wrapping_add(1);
                 return released_at;
             }
             // Without waiters, there is no hand-off to measure.
@@ -307,6 +361,22 @@ mod tests {
         assert_eq!(value(&recorder, count), "1");
         assert_eq!(value(&recorder, "locklab_lock_handoff_seconds_sum{lock=\"safe\"}"), "0.25");
         assert_eq!(value(&recorder, "locklab_lock_waiters{lock=\"safe\"}"), "0");
+        assert!(presence.products().is_empty());
+    }
+
+    #[test]
+    fn waiter_meets_only_holders_during_its_wait() {
+        let (_, presence) = presence();
+        let product = Product::default();
+        let wait = || presence.wait(StrategyId::default(), &product);
+        let [first, second] = [wait(), wait()];
+        assert!(!first.has_met_holder(), "another waiter is not a holder");
+        let holding = first.hold();
+        first.granted();
+        let third = wait();
+        drop(holding);
+        let fourth = wait();
+        assert_eq!([second, third, fourth].map(|it| it.has_met_holder()), [true, true, false]);
         assert!(presence.products().is_empty());
     }
 }

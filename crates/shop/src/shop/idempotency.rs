@@ -1,10 +1,10 @@
 //! Idempotent purchases: an order with an idempotency key takes effect once, however often it is
 //! retried.
 
-use futures_util::future::BoxFuture;
+use futures_util::{FutureExt, future::BoxFuture};
 use tokio::time::{self, Duration, Instant};
 
-use super::Shop;
+use super::{Shop, wait_observer::WaitObserver};
 use crate::{
     order::{
         Order,
@@ -50,28 +50,33 @@ impl Shop {
         order: &'a mut Order,
         name: IdempotencyKey,
     ) -> BoxFuture<'a, Receipt> {
-        self.purchase_idempotent_under(order.base(), order, name)
+        Box::pin(self.purchase_idempotent_under(order.base(), order, name).map(|(it, _)| it))
     }
 
-    /// Like [`Self::purchase_idempotent`], for any strategy. Internal to Locklab.
+    /// Like [`Self::purchase_idempotent`], for any strategy, with the result of
+    /// [`Self::purchase_with_contention`]. Internal to Locklab.
     #[doc(hidden)]
     pub fn purchase_idempotent_under<'a>(
         &'a self,
         strategy: StrategyKey,
         order: &'a mut Order,
         name: IdempotencyKey,
-    ) -> BoxFuture<'a, Receipt> {
+    ) -> BoxFuture<'a, (Receipt, Option<bool>)> {
         Box::pin(async move {
             let started = Instant::now();
             let stock = match self.stock(order.store()) {
                 Ok(stock) => stock,
-                Err(_) => return self.purchase_under(strategy, order).await,
+                Err(_) => return self.purchase_with_contention(strategy, order).await,
             };
             let ttl = ANSWER_TTL.min(self.keep);
+            let mut is_contended = false;
             let mut receipt = match begin(stock, strategy, order, name, ttl).await {
                 Ok((key, None)) => {
                     order.key = Some(key);
-                    self.execute(strategy, order).await
+                    let observer = WaitObserver::new(strategy, order, &self.metrics);
+                    let receipt = self.execute(strategy, order, &observer).await;
+                    is_contended = observer.is_contended();
+                    receipt
                 }
                 Ok((key, Some(result))) => {
                     let mut receipt = Receipt::blank(order.items.len());
@@ -92,8 +97,7 @@ impl Shop {
                 receipt.fail(failed_at(Step::Write)(error));
             }
             receipt.duration = started.elapsed();
-            self.record_metrics(strategy, order, &receipt);
-            receipt
+            self.complete(strategy, order, receipt, is_contended)
         })
     }
 }

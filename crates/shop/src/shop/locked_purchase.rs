@@ -6,8 +6,10 @@ use crate::{
     outcome::Violation,
     shop::{
         Shop,
+        contention::Holding,
         fifo::{QueuePermit, TransferableLease},
         metrics::LockMetrics,
+        wait_observer::WaitObserver,
     },
     stock::{Stock, sql::SqlStock},
     strategy_key::StrategyKey,
@@ -25,6 +27,7 @@ pub struct LockedPurchase<'a> {
     pub rows: Option<&'a SqlStock>,
     /// The metrics of the lock.
     pub metrics: &'a LockMetrics,
+    pub observer: &'a WaitObserver<'a>,
     pub receipt: &'a mut Receipt,
     pub recorder: &'a mut OrderRecorder,
 }
@@ -47,6 +50,8 @@ pub struct ItemLock {
     pub fifo_permit: Option<QueuePermit>,
     /// Registers this order as the lease's owner, after a grant or a handover.
     pub owner_guard: LeaseOwnerGuard,
+    /// Tells purchases that wait in a queue that the lock is held.
+    pub(super) holding: Option<Holding>,
     /// Any delay of a holder would lengthen its hold.
     pub priority: Priority,
 }

@@ -7,7 +7,7 @@ use metrics::{Counter, Gauge, Histogram};
 use strum::IntoStaticStr;
 use tokio::time::Duration;
 
-use super::contention::{ContentionTracker, lock_metrics_registry};
+use super::contention::{ContentionTracker, LockRegistries};
 use crate::{
     lock_free::metrics::SaleMetrics,
     metrics::definitions as def,
@@ -82,7 +82,7 @@ impl StrategyMetrics {
             purchases: def::PURCHASES.counters(registry, &lock, "outcome"),
             sales: SaleMetrics::new(registry, name),
             retries: def::PURCHASE_RETRIES.counter(registry, &lock),
-            lock: LockMetrics::new(lock_metrics_registry(registry, id), name),
+            lock: LockMetrics::new(LockRegistries::new(registry, id), name),
         }
     }
 }
@@ -112,19 +112,49 @@ pub struct LockMetrics {
 }
 
 impl LockMetrics {
-    fn new(registry: &Registry, name: &'static str) -> Self {
+    fn new(registries: LockRegistries<'_>, name: &'static str) -> Self {
+        let LockRegistries { leases: registry, holders, waiters } = registries;
         let lock = [("lock", name)];
         Self {
             attempts: def::LOCK_ATTEMPTS.counters(registry, &lock, "outcome"),
-            acquisitions: def::LOCK_ACQUISITIONS.counters(registry, &lock, "outcome"),
-            wait: def::LOCK_WAIT.histograms(registry, &lock, "outcome"),
-            retries: def::LOCK_ACQUISITION_RETRIES.histograms(registry, &lock, "retry"),
-            hold: def::LOCK_HOLD.histogram(registry, &lock),
+            acquisitions: def::LOCK_ACQUISITIONS.counters(waiters, &lock, "outcome"),
+            wait: def::LOCK_WAIT.histograms(waiters, &lock, "outcome"),
+            retries: def::LOCK_ACQUISITION_RETRIES.histograms(holders, &lock, "retry"),
+            hold: def::LOCK_HOLD.histogram(waiters, &lock),
             hold_ttl_ratio: def::LOCK_HOLD_TTL_RATIO.histogram(registry, &lock),
             violations: def::LOCK_TTL_VIOLATIONS.counters(registry, &lock, "stage"),
             releases: def::LOCK_RELEASES.counters(registry, &lock, "outcome"),
             hand_overs: def::LOCK_HAND_OVERS.counter(registry, &lock),
             fencing_rejections: def::FENCING_REJECTIONS.counter(registry, &lock),
+        }
+    }
+}
+
+/// The metrics of a lock that [`LockMetrics`] has no field for.
+pub(super) struct WaitMetrics {
+    /// Completed purchases, by whether they were contended.
+    pub purchases: EnumMap<bool, Counter>,
+    /// Acquisitions that ended before they reached the lock.
+    pub no_capacity: Counter,
+    pub hold_lag: Histogram,
+}
+
+impl WaitMetrics {
+    fn new(registry: &Registry, id: StrategyKey) -> Self {
+        let LockRegistries { holders, waiters, .. } = LockRegistries::new(registry, id);
+        let lock = ("lock", id.row().name);
+        let purchases = |is_contended| {
+            let labels = [lock, ("contended", if is_contended { "true" } else { "false" })];
+            match id.has_waiters() {
+                true => def::LOCK_PURCHASES.counter(registry, &labels),
+                false => Counter::noop(),
+            }
+        };
+        Self {
+            purchases: EnumMap::from_fn(purchases),
+            no_capacity: def::LOCK_ACQUISITIONS
+                .counter(waiters, &[lock, ("outcome", "no_capacity")]),
+            hold_lag: def::LOCK_HOLD_LAG.histogram(holders, &[lock]),
         }
     }
 }
@@ -142,6 +172,7 @@ pub struct ShopMetrics {
     policy_waits: EnumMap<RetryPolicy, EnumMap<WaitOutcome, Histogram>>,
     /// Handles to the series of `strategies`, and to those of the strategies that have no id.
     by_key: StrategyMap<StrategyMetrics>,
+    pub(super) waits: StrategyMap<WaitMetrics>,
     mistakes: StrategyMap<HashMap<Mistake, Counter>>,
     resets: Counter,
     last_reset: Gauge,
@@ -168,6 +199,7 @@ impl ShopMetrics {
                 def::RETRY_POLICY_WAIT.histograms(registry, &[("retry", policy.into())], "outcome")
             }),
             by_key: StrategyMap::from_fn(metrics),
+            waits: StrategyMap::from_fn(|strategy| WaitMetrics::new(of(strategy), strategy)),
             mistakes: StrategyMap::from_fn(|id: StrategyKey| {
                 let counter = |mistake: Mistake| {
                     let labels = [("lock", id.row().name), ("mistake", mistake.name())];

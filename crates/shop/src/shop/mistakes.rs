@@ -143,7 +143,7 @@ impl LockedPurchase<'_> {
 
     /// The right steps, under a lock whose acquire is not atomic.
     async fn get_then_set(&mut self) {
-        let Self { strategy, order, manager, shop, stock, rows, metrics, .. } = *self;
+        let Self { strategy, order, manager, shop, stock, rows, metrics, observer, .. } = *self;
         let lock = GetThenSet::new(
             Arc::clone(manager.lock()),
             Arc::clone(&shop.redis),
@@ -160,6 +160,7 @@ impl LockedPurchase<'_> {
             stock,
             rows,
             metrics,
+            observer,
             receipt,
             recorder,
         };
@@ -191,7 +192,7 @@ impl LockedPurchase<'_> {
         buyer: &Name,
         generations: Vec<Generation>,
     ) -> Result<Option<Locks>, Failure> {
-        let Self { strategy, manager, shop, stock, rows, metrics, .. } = *self;
+        let Self { strategy, manager, shop, stock, rows, metrics, observer, .. } = *self;
         let (order, group) = self.buyer_request();
         let started = Instant::now();
         let acquire = async {
@@ -205,6 +206,7 @@ impl LockedPurchase<'_> {
                 stock,
                 rows,
                 metrics,
+                observer,
                 receipt,
                 recorder,
             };

@@ -89,16 +89,23 @@ impl LockedPurchase<'_> {
 
     /// Passes the lease to the next waiter. Returns the lock if no waiter can use it.
     fn hand_over(&mut self, item: usize, lock: ItemLock) -> Option<ItemLock> {
-        let ItemLock { lease, fifo_permit: Some(permit), owner_guard, priority } = lock else {
+        let ItemLock { lease, fifo_permit: Some(permit), owner_guard, holding, priority } = lock
+        else {
             return Some(lock);
         };
         let since_ns = self.recorder.now();
         let until_ns = lease.deadline().map(|deadline| self.recorder.ns(deadline));
         if let Err((permit, lease)) = permit.hand_over(lease) {
-            return Some(ItemLock { lease, fifo_permit: Some(permit), owner_guard, priority });
+            return Some(ItemLock {
+                lease,
+                fifo_permit: Some(permit),
+                owner_guard,
+                holding,
+                priority,
+            });
         }
         self.metrics.hand_overs.increment(1);
-        self.metrics.hold.record(owner_guard.since.elapsed());
+        self.observer.record_hold(owner_guard.since.elapsed(), &priority);
         owner_guard.end();
         let how = HANDED_OVER.to_owned();
         self.recorder.note(item, EventKind::Released { since_ns, until_ns, how });
@@ -107,7 +114,7 @@ impl LockedPurchase<'_> {
 
     /// Releases the lease at the lock service, and then admits the next waiter of the FIFO queue.
     fn release(&mut self, item: usize, lock: ItemLock) -> impl Future<Output = ()> {
-        let ItemLock { lease, fifo_permit, owner_guard, priority } = lock;
+        let ItemLock { lease, fifo_permit, owner_guard, holding, priority } = lock;
         let TransferableLease { inner: lease, granted, hand_overs, .. } = lease;
         let product = &self.order.items[item].product;
         let now = Instant::now();
@@ -122,10 +129,10 @@ impl LockedPurchase<'_> {
             // Pinned, so that it is not copied into the span.
             let outcome = pin!(lease.release());
             let outcome = outcome.instrument(span::release(product)).await;
-            drop(priority);
+            drop(holding);
 
             self.metrics.releases[outcome].increment(1);
-            self.metrics.hold.record(owner_guard.since.elapsed());
+            self.observer.record_hold(owner_guard.since.elapsed(), &priority);
             if let Some(ratio) = ttl_ratio {
                 self.metrics.hold_ttl_ratio.record(ratio);
             }

@@ -8,6 +8,7 @@ mod term;
 
 use std::{collections::HashMap, sync::Arc};
 
+use metrics::Histogram;
 use parking_lot::Mutex;
 use tokio::time::{self, Duration, Instant};
 use tokio_util::{sync::CancellationToken, task::TaskTracker};
@@ -22,6 +23,7 @@ use crate::{
         Dependencies, metrics::QueueMetrics, note_grant, note_hand_over, note_sale,
         oversell_attribution::Oversells,
     },
+    metrics::definitions as def,
     order::{log::LogRateLimit, receipt::Receipt},
     outcome::Outcome,
     product::{Item, Product},
@@ -68,6 +70,8 @@ pub struct Consumers {
     tickets: Tickets,
     recorder: Recorder,
     metrics: QueueMetrics,
+    /// How long each ticket had the product to itself.
+    hold: Histogram,
     oversells: Oversells,
     candidates: Mutex<HashMap<Product, Candidate>>,
     /// Rate-limits the logging of rejected queues and tickets.
@@ -106,6 +110,7 @@ impl Consumers {
             tickets,
             recorder: dependencies.recorder.clone(),
             metrics: QueueMetrics::new(dependencies.registry),
+            hold: def::LOCK_HOLD.histogram(dependencies.registry, &[("lock", "queue")]),
             oversells: Oversells::new(dependencies.backends, dependencies.registry),
             candidates: Mutex::default(),
             error_log_limit: LogRateLimit::per_minute(),
@@ -222,7 +227,9 @@ impl Consumers {
         recorder.learn(0, &ticket.key.generation);
         let since_ns = recorder.now();
         note_grant(&mut recorder, 0, lease, since_ns);
+        let started = Instant::now();
         let served = self.sell(product, lease, head, &faults, &mut recorder).await;
+        self.hold.record(started.elapsed());
         // The lease is released unless the consumer crashed.
         if !served.as_ref().is_err_and(BackendError::is_crash) {
             note_hand_over(&mut recorder, 0, lease);

@@ -159,8 +159,8 @@ impl Head {
 /// Whether a ticket was let into the queue.
 #[derive(Debug)]
 pub enum Enqueued {
-    /// The ticket is in the queue.
-    Waiting(Entry),
+    /// The ticket is in the queue, behind this many others.
+    Waiting(Entry, u64),
     /// The ticket was rejected, because this many are already waiting.
     Full(u64),
 }
@@ -221,7 +221,9 @@ impl Tickets {
         let (before, deadline): (u64, Option<String>) =
             self.redis.script(Op::Enqueue, &join).await?;
         Ok(match deadline {
-            Some(deadline) => Enqueued::Waiting(Entry(format!("{deadline} {ticket_text}").into())),
+            Some(deadline) => {
+                Enqueued::Waiting(Entry(format!("{deadline} {ticket_text}").into()), before)
+            }
             None => Enqueued::Full(before),
         })
     }

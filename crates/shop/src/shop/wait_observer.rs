@@ -1,0 +1,105 @@
+//! What one purchase reports about its waits and holds, whether it takes a lock, locks a row or
+//! waits in a queue.
+
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use tokio::time::Duration;
+
+use super::{
+    contention::{Inside, Waiting},
+    metrics::{Attempted, ShopMetrics},
+};
+use crate::{
+    order::{Order, receipt::Failure},
+    strategy_key::StrategyKey,
+};
+use locklab_locks::wait::pacing::Priority;
+
+/// Internal to Locklab.
+#[doc(hidden)]
+pub struct WaitObserver<'a> {
+    strategy: StrategyKey,
+    order: &'a Order,
+    metrics: &'a ShopMetrics,
+    is_contended: AtomicBool,
+}
+
+impl<'a> WaitObserver<'a> {
+    pub(super) fn new(strategy: StrategyKey, order: &'a Order, metrics: &'a ShopMetrics) -> Self {
+        Self { strategy, order, metrics, is_contended: AtomicBool::new(false) }
+    }
+
+    /// Whether the purchase has found a lock held, or has waited behind another purchase.
+    pub(super) fn is_contended(&self) -> bool {
+        self.is_contended.load(Ordering::Relaxed)
+    }
+
+    pub(crate) fn set_contended(&self) {
+        self.is_contended.store(true, Ordering::Relaxed);
+    }
+
+    /// Counts the purchase as a waiter for each of its products, until the guards are dropped.
+    pub(crate) fn wait(&self) -> Vec<Waiting<'a>> {
+        let wait = |item: &'a _| self.metrics.presence.wait_under(self.strategy, item);
+        self.order.items.iter().map(|item| wait(&item.product)).collect()
+    }
+
+    /// Notes contention if another purchase of this process had the lock during a wait in a queue.
+    pub(crate) fn check_queue(&self, waiting: &Waiting<'_>) {
+        if waiting.has_met_holder() {
+            self.set_contended();
+        }
+    }
+
+    /// Records how a wait ended: with the lock (`Ok(true)`), without it, or with a failure. Returns
+    /// its label, unless the purchase waited only for Locklab, which is not a wait for the lock.
+    pub(crate) fn record_wait(
+        &self,
+        result: Result<bool, &Failure>,
+        waited: Duration,
+    ) -> Option<Attempted> {
+        let outcome = match result {
+            Ok(true) => Attempted::Acquired,
+            Ok(false) => Attempted::Contended,
+            Err(Failure::Backend { error, .. }) => Attempted::of_error(error),
+            Err(_) => Attempted::Error,
+        };
+        let was_unsent = self.order.patience.gone.is_cancelled()
+            || matches!(result, Err(Failure::Backend { error, .. }) if error.is_no_capacity());
+        if outcome == Attempted::Contended && was_unsent && !self.is_contended() {
+            self.metrics.waits[self.strategy].no_capacity.increment(1);
+            return None;
+        }
+        let metrics = &self.metrics.of(self.strategy).lock;
+        metrics.acquisitions[outcome].increment(1);
+        metrics.wait[outcome].record(waited);
+        Some(outcome)
+    }
+
+    /// Records the retries of a purchase that locks rows.
+    pub(crate) fn record_retries(&self, retries: u32) {
+        let by_policy = &self.metrics.of(self.strategy).lock.retries;
+        by_policy[self.order.patience.policy].record(f64::from(retries));
+    }
+
+    /// Records a hold that has ended, and how much of it was Locklab's own delay.
+    pub(crate) fn record_hold(&self, held: Duration, priority: &Priority) {
+        self.metrics.of(self.strategy).lock.hold.record(held);
+        if let Some(lag) = priority.lag() {
+            self.metrics.waits[self.strategy].hold_lag.record(lag.min(held));
+        }
+    }
+
+    /// Counts the purchase as inside the critical section of its rows.
+    pub(crate) fn enter(&self) -> Inside<'a> {
+        self.metrics.presence.enter_under(self.strategy, &self.order.items)
+    }
+
+    /// Records that the purchase leaves that section, and starts to release its rows.
+    pub(crate) fn leave(&self, inside: Inside<'_>) {
+        drop(inside);
+        for item in &self.order.items {
+            self.metrics.presence.free_under(self.strategy, &item.product);
+        }
+    }
+}
