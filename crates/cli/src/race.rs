@@ -11,7 +11,8 @@ use super::{
     lock_flag::StrategyFilter,
     output::OutputArgs,
     parsers::{
-        each_once, mistake, policy, processes, random, seed, ttl, units, work, work_in_micros,
+        each_once, mistake, policy, positive_duration, processes, random, seed, ttl, units, work,
+        work_in_micros,
     },
 };
 use locklab_locks::{mistake::Mistake, wait::RetryPolicy};
@@ -204,6 +205,19 @@ pub struct RetryArgs {
     /// Maximum number of retries per client. The first attempt does not count as a retry
     #[arg(long, default_value_t = 15, value_parser = number::between::<u32>(0, 100_000))]
     pub max_retries: u32,
+
+    /// Initial backoff between attempts to acquire the lock (default unit: ms)
+    #[arg(long, default_value = "100ms", value_parser = positive_duration)]
+    pub base: Duration,
+
+    /// Maximum backoff between retries (default unit: ms)
+    #[arg(long, default_value = "5s", value_parser = positive_duration)]
+    pub cap: Duration,
+
+    /// How long a client may wait for the lock in total (default unit: ms). By default, this is
+    /// --cap times --max-retries, plus 45s
+    #[arg(long, value_parser = positive_duration)]
+    pub wait: Option<Duration>,
 
     /// Lock TTL (default unit: ms)
     #[arg(long, default_value = "2s", value_parser = ttl)]

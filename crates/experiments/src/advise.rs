@@ -30,7 +30,10 @@ use self::{
 use super::{
     Harness, Progress, ScenarioError,
     compare::{self, benchmark_run::Sample},
-    harness::output::{Document, print_report_with, text},
+    harness::{
+        output::{Document, print_report_with, text},
+        settings::Settings,
+    },
 };
 use locklab_cli::{AdviseArgs, Change, Config, EXIT_USAGE, Spread, WorkWhen, name};
 use locklab_report::{CheckResult, Part, Report, Table};
@@ -187,8 +190,10 @@ async fn report(
     let mut tested = None;
     for &lock in &strategies {
         progress.set_message(format!("Testing `{}`", lock.row().name));
-        let measure = measurements::measure(&harness, case, lock, seed);
-        let Some((part, measurement)) = harness.until_stopped(measure).await else { break };
+        let settings = Settings::default();
+        let measure = settings.record(measurements::measure(&harness, case, lock, seed));
+        let Some((mut part, measurement)) = harness.until_stopped(measure).await else { break };
+        settings.show(&mut part);
         if advice.measured_as == Some(lock) {
             tested = test_result(lock, &part, &measurement);
         }

@@ -19,7 +19,7 @@ mod starved_writer;
 mod stranded_advisory_lock;
 
 use self::{databases::Databases, private_redis::PrivateRedis, scratch_tables::Ledger};
-use crate::{Progress, ScenarioError};
+use crate::{Progress, ScenarioError, harness::settings::Settings};
 use locklab_cli::{Anomaly, Config, EXIT_USAGE};
 use locklab_locks::clients::sql::Dialect;
 use locklab_report::{Part, Report};
@@ -35,11 +35,13 @@ pub async fn run(config: &Config, names: Vec<Anomaly>) -> Result<Report, Scenari
         let mut part = Part::new(title(name));
         let label = title(name).split(':').next().unwrap_or_default();
         progress.set_message(format!("Reproducing `{label}`"));
-        match reproduce(name, &databases, &mut part).await {
+        let settings = Settings::default();
+        match settings.record(reproduce(name, &databases, &mut part)).await {
             Err(error) if error.exit() == EXIT_USAGE => return Err(error),
             Err(error) => part.unknown("the scenario runs to completion", error),
             Ok(()) => {}
         }
+        settings.show(&mut part);
         report.parts.push(part);
         progress.tick();
     }

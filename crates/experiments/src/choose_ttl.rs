@@ -16,7 +16,7 @@ use self::{
     hold_times::Work,
     workloads::millis,
 };
-use crate::{Harness, Progress, ScenarioError};
+use crate::{Harness, Progress, ScenarioError, harness::settings::Settings};
 use locklab_cli::{ChooseTtlArgs, Config};
 use locklab_hold_times::{HoldTimes, Options};
 use locklab_report::{Part, Report, counted, summary::short};
@@ -78,10 +78,11 @@ async fn choose(
     let lock = harness.config.strategy(args.lock);
     let mut rng = SmallRng::seed_from_u64(args.seed);
     harness.need(lock)?;
+    let settings = Settings::default();
     let (samples, mut part) = match source {
         Source::Sampled(work) => {
             let works = work.draw(args.samples as usize, &mut rng);
-            measured(harness, args, works).await?
+            settings.record(measured(harness, args, works)).await?
         }
         Source::Imported(holds) => given(harness, args, holds).await?,
     };
@@ -90,12 +91,14 @@ async fn choose(
         let row = vec![column.clone(), unit.clone(), millis.len().to_string(), skipped.describe()];
         part.table("Input", &["column", "unit", "rows read", "rows skipped"], vec![row]);
     }
+    settings.show(&mut part);
     let (risks, mut answer, chosen) = checks::risks(&samples);
     if let Source::Imported(holds) = source {
         answer += &describe_input(holds);
     }
     let mut parts = vec![part, risks];
     let mut trials = Vec::new();
+    let settings = Settings::default();
     let candidates = candidates(&samples, chosen);
     let bar = Progress::bar(candidates.len() as u64, "Testing TTLs");
     for (label, ttl) in candidates {
@@ -109,7 +112,8 @@ async fn choose(
             Source::Sampled(work) => work.draw(count, &mut rng),
             Source::Imported(_) => hold_times::resample(&samples.works, count, &mut rng),
         };
-        let outcome = workloads::contend(harness, lock, &works, ttl, args.purchases);
+        let outcome =
+            settings.record(workloads::contend(harness, lock, &works, ttl, args.purchases));
         let Some(outcome) = harness.until_stopped(outcome).await else { break };
         trials.push((label, ttl, Some(outcome?)));
         bar.tick();
@@ -121,6 +125,7 @@ async fn choose(
             args.seed
         ));
         checks::trials(&samples, &trials, &mut part);
+        settings.show(&mut part);
         parts.push(part);
         answer.extend(checks::caveat(&samples, &trials));
     }

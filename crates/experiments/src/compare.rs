@@ -10,7 +10,13 @@ use rand::{SeedableRng, rngs::SmallRng, seq::SliceRandom};
 use tokio::time::Duration;
 
 use self::benchmark_run::{Cell, Load, Sample};
-use super::{Harness, Progress, ScenarioError, harness::race};
+use super::{
+    Harness, Progress, ScenarioError,
+    harness::{
+        race,
+        settings::{self, Settings},
+    },
+};
 use locklab_cli::{CompareArgs, Config, each_once};
 use locklab_locks::wait::RetryPolicy;
 use locklab_report::{Part, Report};
@@ -44,7 +50,9 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, Scenario
         }
         parts.push((lock, part));
     }
-    let (samples, failures) = measure(&harness, &load, (args.runs, seed), cells).await;
+    let settings = Settings::default();
+    let (samples, failures) =
+        settings.record(measure(&harness, &load, (args.runs, seed), cells)).await;
     harness.close().await;
     for (lock, mut part) in parts {
         let own: Vec<&Sample> = samples.iter().filter(|it| it.cell.lock == lock).collect();
@@ -63,7 +71,9 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, Scenario
     }
     report.answer = report::answer(&samples);
     if !samples.is_empty() {
-        report.parts.push(report::side_by_side(&locks, &policies, &load, &samples));
+        let mut part = report::side_by_side(&locks, &policies, &load, &samples);
+        settings.show(&mut part);
+        report.parts.push(part);
     }
     Ok(report)
 }
@@ -82,7 +92,7 @@ pub async fn warm_up(
     load: &Load,
 ) -> Result<(), ScenarioError> {
     let cell = Cell { lock, policy: RetryPolicy::Fixed };
-    race::run(harness, cell.warm_up(harness, load).await?, 1).await?;
+    settings::unrecorded(race::run(harness, cell.warm_up(harness, load).await?, 1)).await?;
     Ok(())
 }
 

@@ -5,12 +5,14 @@ pub(crate) mod expected_result;
 pub(crate) mod faults;
 pub(crate) mod final_state;
 pub(crate) mod holder_process;
+pub(crate) mod http_order;
 pub(crate) mod output;
 pub(crate) mod part_runner;
 pub(crate) mod progress;
 pub(crate) mod race;
 pub(crate) mod schedule;
 pub mod scratch_tables;
+pub(crate) mod settings;
 pub(crate) mod stall;
 pub(crate) mod teardown;
 pub(crate) mod two_buyers;
@@ -21,7 +23,7 @@ use std::sync::Arc;
 use parking_lot::Mutex;
 use tokio::time::{self, Duration, Instant};
 
-use self::progress::ProgressHandle;
+use self::{progress::ProgressHandle, settings::Settings};
 use super::{Progress, ScenarioError};
 use locklab_cli::{Config, Embed};
 use locklab_lab::Lab;
@@ -184,7 +186,9 @@ impl RunContext {
             None => Progress::bar(locks.len() as u64, format!("Running {scenario}")),
         };
         for &lock in locks {
-            let (part, runs) = run_strategy(&harness, lock, &bar).await;
+            let settings = Settings::default();
+            let (mut part, runs) = settings.record(run_strategy(&harness, lock, &bar)).await;
+            settings.show(&mut part);
             if self.config.stop.is_cancelled() && part.checks.is_empty() {
                 // Interrupted before there was a result.
                 break;

@@ -134,6 +134,7 @@ pub async fn run(config: &Config, args: &NemesisArgs) -> Result<Report, Scenario
     }
     let mut report = Report { seed: Some(args.seed), servers, ..Report::new("nemesis") };
     report::write_report(&mut part, &workload, &records, &phases, &faults);
+    workload.settings.show(&mut part);
     report.parts.push(part);
     report.answer = Some(answer::answer(&report, &records, phases.len()));
     Ok(report)

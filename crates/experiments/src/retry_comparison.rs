@@ -8,10 +8,14 @@ use super::{
     harness::{
         expected_result::{Guarantee, judge, most_demanding_policy},
         race::{self, Race},
+        settings::Settings,
     },
 };
 use locklab_cli::{Config, RetryArgs};
-use locklab_locks::wait::{RetryOptions, RetryPolicy};
+use locklab_locks::{
+    duration::TIME_MAX,
+    wait::{RetryOptions, RetryPolicy},
+};
 use locklab_report::{
     Part, Picture, Report, Run, RunEntry, counted,
     picture::{Curve, Curves, Group},
@@ -19,10 +23,6 @@ use locklab_report::{
 };
 use locklab_shop::{measure::sample, strategy_key::StrategyKey};
 
-/// The first delay before a retry.
-const BASE: Duration = Duration::from_millis(100);
-/// The longest delay before a retry.
-const CAP: Duration = Duration::from_secs(5);
 /// The time allowed for all attempts of a buyer, excluding the delays between them.
 const ATTEMPTS_ALLOWANCE: Duration = Duration::from_secs(45);
 
@@ -47,13 +47,14 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioEr
     if harness.allows_ttl(lock, ttl, &mut part, guarantee.claim()) {
         let rounds = u64::from(args.run.runs) * args.policies().count() as u64;
         let bar = Progress::bar(rounds, "Comparing retry policies");
+        let settings = Settings::default();
         // All policies race in each run, so that a disturbance of the machine affects all.
         for number in 1..=args.run.runs {
             for policy in args.policies() {
                 bar.set_message(format!("Measuring retry={}, run {number}", policy.name()));
                 let seed = seed.wrapping_add(u64::from(number) - 1);
                 let race = race(args, lock, policy);
-                let result = harness.until_stopped(race.run(&harness, seed)).await;
+                let result = harness.until_stopped(settings.record(race.run(&harness, seed))).await;
                 let Some(result) = result else { break };
                 bar.tick();
                 let Some((entries, final_state)) = part.known(result) else { continue };
@@ -67,6 +68,7 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioEr
         if !report.runs.0.is_empty() {
             judge(&mut part, guarantee, &raced, &report.runs.0);
             show(&mut part, args, &report.runs.0);
+            settings.show(&mut part);
             report.answer = winner(&by_policy(args, &report.runs.0));
         }
     }
@@ -77,7 +79,11 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioEr
 
 /// The race in which buyers follow this policy.
 fn race(args: &RetryArgs, lock: StrategyKey, policy: RetryPolicy) -> Race {
-    let RetryArgs { stock, concurrency, processes, delay, ttl, max_retries, .. } = *args;
+    let RetryArgs {
+        stock, concurrency, processes, delay, ttl, max_retries, base, cap, wait, ..
+    } = *args;
+    // By default, the retry limit ends the wait before the timeout does.
+    let wait = wait.unwrap_or((cap * max_retries + ATTEMPTS_ALLOWANCE).min(TIME_MAX));
     Race {
         scenario: "retry",
         lock,
@@ -87,15 +93,7 @@ fn race(args: &RetryArgs, lock: StrategyKey, policy: RetryPolicy) -> Race {
         work: delay,
         ttl,
         mistake: None,
-        patience: RetryOptions {
-            policy,
-            base: BASE,
-            cap: CAP,
-            max_retries,
-            // The retry limit ends the wait before this timeout does.
-            wait: CAP.saturating_mul(max_retries) + ATTEMPTS_ALLOWANCE,
-            ..RetryOptions::default()
-        },
+        patience: RetryOptions { policy, base, cap, max_retries, wait, ..RetryOptions::default() },
     }
 }
 

@@ -1,8 +1,10 @@
 //! Exports one run of a report as a separate file.
 
+use std::collections::BTreeMap;
+
 use serde::Serialize;
 
-use super::{Host, Report, Run, race_run::ExportedRun};
+use super::{Host, Report, Run, ids::Ids, race_run::ExportedRun};
 use locklab_shop::backends::version::ServerVersion;
 
 /// One run in the export format, with its provenance.
@@ -11,6 +13,8 @@ pub struct Export<'a> {
     scenario: &'static str,
     #[serde(flatten)]
     run: ExportedRun<'a>,
+    /// The rows of its table of settings, each by column.
+    settings: Vec<BTreeMap<String, &'a str>>,
     timestamp: &'a str,
     version: &'static str,
     commit: &'static str,
@@ -26,6 +30,7 @@ impl Report {
         Export {
             scenario: self.scenario,
             run: ExportedRun(run),
+            settings: self.settings(run).unwrap_or_default(),
             timestamp: &self.timestamp,
             version: self.version,
             commit: self.commit,
@@ -33,6 +38,21 @@ impl Report {
             host: &self.host,
             servers: &self.servers,
         }
+    }
+
+    fn settings(&self, run: &Run) -> Option<Vec<BTreeMap<String, &str>>> {
+        let is_own = |title: &str| title.split_once(": ").is_some_and(|it| it.0 == run.strategy);
+        let part = self.parts.iter().find(|part| is_own(&part.title))?;
+        let table = self.table(part, "settings")?;
+        let ids = Ids::of(self.scenario);
+        let members = table.columns.iter().map(|name| ids.column("settings", name));
+        let members: Vec<String> =
+            members.map(|id| Some(id?.replace('-', "_"))).collect::<Option<_>>()?;
+        let rows = table.rows.iter();
+        Some(
+            rows.map(|row| members.iter().cloned().zip(row.iter().map(String::as_str)).collect())
+                .collect(),
+        )
     }
 }
 

@@ -60,6 +60,8 @@ async fn each_combination_is_measured_and_the_control_is_caught() {
         }
     }
     let (quick, tables) = list(side_by_side, "tables").split_first().unwrap();
+    let (settings, tables) = tables.split_last().unwrap();
+    assert_eq!(settings["rows"][0][3], "none, notify");
     assert_eq!(list(quick, "rows").len(), 3, "one row for each strategy: {quick:#}");
     assert_eq!(quick["rows"][2][0], "none", "an unsafe strategy comes last: {quick:#}");
     let title = side_by_side["title"].as_str().unwrap();
@@ -173,7 +175,7 @@ async fn text_fits_a_terminal() {
     let output = compare(&[&load[..], &more].concat()).await;
     let text = String::from_utf8(output.stdout).unwrap();
     assert!(text.contains("\n  postgres-optimistic  decorrelated "), "{text}");
-    assert!(text.lines().count() < 30, "{text}");
+    assert!(text.lines().count() < 36, "{text}");
     assert!(text.lines().all(|line| line.chars().count() <= 80), "{text}");
 }
 

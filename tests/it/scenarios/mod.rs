@@ -12,4 +12,5 @@ mod partition;
 mod pitfalls;
 mod race_scenarios;
 mod report_text;
+mod settings;
 mod stall;

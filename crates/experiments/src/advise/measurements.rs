@@ -10,6 +10,7 @@ use crate::{
         benchmark_run::{Cell, Load, Sample},
         checks,
     },
+    harness::settings::Settings,
     pause,
 };
 use locklab_cli::Spread;
@@ -117,7 +118,9 @@ pub async fn control(harness: &Harness, lock: StrategyId) -> Part {
     let name = lock.row().name;
     let mut part = Part::new(format!("Test of {name}: the holder pauses past its TTL"));
     if harness.allows(lock.into(), &mut part, "the stale write is accepted") {
-        stop(harness, lock, &mut part).await;
+        let settings = Settings::default();
+        settings.record(stop(harness, lock, &mut part)).await;
+        settings.show(&mut part);
     }
     part
 }

@@ -10,7 +10,11 @@ use super::{
     purchase_checks::{ExpectedResult, totals},
     scratch_tables::{Ledger, LockWait, Writes},
 };
-use crate::{AGAIN, STEP_TIMEOUT, ScenarioError, harness, poll};
+use crate::{
+    AGAIN, STEP_TIMEOUT, ScenarioError,
+    harness::{self, two_buyers},
+    poll,
+};
 use locklab_lab::Lab;
 use locklab_locks::clients::sql::Dialect;
 use locklab_report::Part;
@@ -143,9 +147,9 @@ async fn check_ownership_first(
         ledger.open_session("operator").await?.run(&format!("KILL {killed}")).await?;
         let is_free = async || Ok(holder().await?.is_none().then_some(()));
         poll("the lock is free", is_free).await?;
-        Ok::<_, ScenarioError>((killed, shop.purchase(&second).await))
+        Ok::<_, ScenarioError>((killed, two_buyers::buy(lab, 1, &second).await))
     };
-    let (first, struck) = tokio::join!(shop.purchase(&first), kill_holder);
+    let (first, struck) = tokio::join!(two_buyers::buy(lab, 0, &first), kill_holder);
     let (killed, second) = struck?;
     let tally = shop
         .tally(&product, Store::MySql)

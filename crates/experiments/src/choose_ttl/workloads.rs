@@ -6,7 +6,7 @@ use parking_lot::Mutex;
 use serde::Serialize;
 use tokio::time::{self, Duration};
 
-use crate::{AGAIN, FinalState, Harness, STEP_TIMEOUT, ScenarioError};
+use crate::{AGAIN, FinalState, Harness, STEP_TIMEOUT, ScenarioError, harness::settings};
 use locklab_locks::token::OwnerToken;
 use locklab_shop::{
     order::{Order, receipt::Receipt},
@@ -70,6 +70,7 @@ async fn buy(
     order: &Order,
     queue: &WorkQueue<'_>,
 ) -> Result<Vec<TimedPurchase>, ScenarioError> {
+    settings::note_sampled(order);
     let mut purchases = Vec::new();
     loop {
         let work = queue.lock().next().copied();

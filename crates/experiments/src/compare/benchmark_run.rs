@@ -8,10 +8,13 @@ use tokio::time::Duration;
 use super::handoff_latency::hand_offs;
 use crate::{
     FinalState, Harness, ScenarioError,
-    harness::race::{
-        self, Race,
-        buyer_plan::{Plan, shuffled, spread},
-        worker_pool::WorkerPool,
+    harness::{
+        race::{
+            self, Race,
+            buyer_plan::{Plan, shuffled, spread},
+            worker_pool::WorkerPool,
+        },
+        settings,
     },
 };
 use locklab_lab::Lab;
@@ -144,7 +147,7 @@ impl Cell {
         } else {
             // The first purchases of new processes make connections, and are not counted.
             let warm = spread(self.warm_up(harness, load).await?, load.processes);
-            let mut processes = WorkerPool::start(harness, warm).await?;
+            let mut processes = settings::unrecorded(WorkerPool::start(harness, warm)).await?;
             processes.race().await?;
             processes.assign(spread(plans, load.processes)).await?;
             let before = self.cpu_times(&harness.lab, Some(&processes));

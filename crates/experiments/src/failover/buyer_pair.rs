@@ -116,7 +116,7 @@ impl Pair {
             let id = OwnerToken::random();
             let retry = fixed_retry(BASE, ACQUIRE_TIMEOUT);
             let order = Order { id, delay: WORK, patience: retry, ..self.order.clone() };
-            let receipt = self.labs[1].shop().purchase(&order).await;
+            let receipt = two_buyers::buy(&self.labs[1], 1, &order).await;
             let is_late = receipt.outcome == Outcome::Busy && receipt.failure.is_some();
             Ok((receipt.outcome.is_decided() && !is_late).then_some(receipt))
         })

@@ -8,7 +8,7 @@ use crate::{
     Progress, ScenarioError,
     harness::{
         faults::proxy::{LinkMode, Proxy},
-        two_buyers::TwoBuyerRun,
+        two_buyers::{self, TwoBuyerRun},
     },
     poll,
 };
@@ -94,7 +94,7 @@ async fn sell(
     if is_cut {
         postgres.link.set_mode(LinkMode::Nothing);
     }
-    let first = pair.labs[0].shop().purchase(&pair.order).await;
+    let first = two_buyers::buy(&pair.labs[0], 0, &pair.order).await;
     if first.outcome == Outcome::Sold {
         // A primary that waits for its standby confirms neither the sale nor its record.
         pair.until_recorded().await?;

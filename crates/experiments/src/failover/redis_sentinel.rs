@@ -14,7 +14,7 @@ use super::{
 };
 use crate::{
     Progress, STEP_TIMEOUT, ScenarioError,
-    harness::two_buyers::{FirstBuyer, TwoBuyerRun},
+    harness::two_buyers::{self, FirstBuyer, TwoBuyerRun},
 };
 use locklab_cli::Config;
 use locklab_locks::{step::Step, token::OwnerToken};
@@ -193,7 +193,7 @@ async fn token_rollback(context: &Context<'_>, part: &mut Part) -> Result<(), Sc
     let mut after = Vec::new();
     for _ in 0..LOST_GRANTS {
         let order = Order { id: OwnerToken::random(), ..pair.order.clone() };
-        before.push(pair.labs[0].shop().purchase(&order).await);
+        before.push(two_buyers::buy(&pair.labs[0], 0, &order).await);
     }
     redis.fail_over(&[]).await?;
     for _ in 0..LOST_GRANTS {
@@ -252,7 +252,7 @@ async fn sell(context: &Context<'_>, cut: &[usize]) -> Result<TwoBuyerRun, Scena
     let key = |kind: &str| format!("{}{kind}:{}", context.config.redis_prefix, pair.product);
     redis.until_replicated(&key("ledger"), &[]).await?;
     cut.iter().for_each(|&replica| redis.cut(replica));
-    let first = pair.labs[0].shop().purchase(&pair.order).await;
+    let first = two_buyers::buy(&pair.labs[0], 0, &pair.order).await;
     pair.until_recorded().await?;
     // A replica that has the record also has the earlier sale.
     redis.until_replicated(&key("history"), cut).await?;

@@ -9,7 +9,7 @@ use super::race::{
     worker_pool::WorkerPool,
     worker_process::{self, WorkerCommand},
 };
-use crate::{Harness, ScenarioError};
+use crate::{Harness, ScenarioError, harness::settings};
 use locklab_locks::{
     fault::{Action, Fault},
     step::Step,
@@ -75,6 +75,7 @@ pub fn first_supported_step(strategy: StrategyKey, steps: &[Step]) -> Option<Ste
 
 /// Makes one purchase from this process. If it fails because of a server, that is an error.
 pub async fn buy(harness: &Harness, plan: Plan) -> Result<RunEntry, ScenarioError> {
+    settings::note(plan.buyer, &plan.order);
     let shop = harness.lab.shop();
     let faults = harness.lab.faults();
     let entry =

@@ -1,5 +1,6 @@
 //! Runs the selected parts of a scenario in sequence.
 
+use super::settings::Settings;
 use crate::ScenarioError;
 use locklab_cli::{Config, EXIT_USAGE};
 use locklab_report::Part;
@@ -18,10 +19,12 @@ pub async fn run_parts<N: Copy>(
     let mut errors = Vec::new();
     for &name in names {
         let mut part = Part::new(title(name));
+        let settings = Settings::default();
         for run in 1..=runs {
             let first = part.checks.len();
             let pictures = part.pictures.len();
-            match config.stop.run_until_cancelled(run_part(name, &mut part)).await {
+            match config.stop.run_until_cancelled(settings.record(run_part(name, &mut part))).await
+            {
                 Some(Err(error)) if error.exit() == EXIT_USAGE => return Err(error),
                 Some(Err(error)) => {
                     part.unknown("the scenario runs to completion", &error);
@@ -41,6 +44,7 @@ pub async fn run_parts<N: Copy>(
             }
         }
         if !part.checks.is_empty() {
+            settings.show(&mut part);
             parts.push(part);
         }
         if config.stop.is_cancelled() {

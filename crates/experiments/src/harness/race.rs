@@ -15,6 +15,7 @@ use self::{
     buyer_plan::{Plan, shuffled, spread},
     worker_pool::{START_DELAY, WorkerPool},
 };
+use super::settings;
 use crate::{FinalState, Harness, ScenarioError};
 use locklab_locks::{
     fault::Fault,
@@ -129,6 +130,7 @@ pub async fn run(
         // Dropping the set aborts the buyers.
         let mut buyers = JoinSet::new();
         for plan in plans {
+            settings::note(plan.buyer, &plan.order);
             let shop = Arc::clone(harness.lab.shop());
             let metrics = Arc::clone(harness.lab.faults());
             buyers.spawn(async move { worker_process::buy(&shop, &metrics, plan, start).await });

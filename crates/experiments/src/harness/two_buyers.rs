@@ -9,7 +9,10 @@ use tokio::{
     time::{Duration, Instant},
 };
 
-use super::schedule::{Purchases, Schedule};
+use super::{
+    schedule::{Purchases, Schedule},
+    settings,
+};
 use crate::{FinalState, ScenarioError, until};
 use locklab_lab::Lab;
 use locklab_locks::{
@@ -42,6 +45,7 @@ impl FirstBuyer {
         step: Step,
         pause: Duration,
     ) -> Result<Self, ScenarioError> {
+        settings::note(0, &order);
         let shop = Arc::clone(lab.shop());
         let faults = Arc::clone(lab.faults());
         let pauses = faults.pauses();
@@ -62,6 +66,12 @@ impl FirstBuyer {
         self.faults.end_pauses();
         Ok(self.purchase.await.map_err(io::Error::other)?)
     }
+}
+
+/// Makes a purchase as the first (0) or the second buyer (1).
+pub async fn buy(lab: &Lab, buyer: u32, order: &Order) -> Receipt {
+    settings::note(buyer, order);
+    lab.shop().purchase(order).await
 }
 
 /// How both purchases ended, and what was recorded.

@@ -109,7 +109,7 @@ impl Record {
     ) -> Result<(), ScenarioError> {
         let row = self.lock.row();
         let effect = batch.fault.map(FaultEffect::of);
-        let audited = match workload.audit(self.lock, &batch.product).await {
+        let audited = match workload.audit(self.lock, batch.product.as_str()).await {
             Err(ScenarioError::NotMeasured(reason)) => {
                 self.unaudited.push(reason);
                 return Ok(());

@@ -14,15 +14,22 @@ use super::{
     faults::{COVERAGE_FAULTS, FaultEffect},
     workload::{Batch, StrategyProducts, Workload},
 };
+use crate::harness::http_order;
 use locklab_lab::http_client::Connection;
-use locklab_locks::{token::OwnerToken, wait::RetryPolicy};
-use locklab_shop::outcome::Outcome;
+use locklab_locks::{
+    token::OwnerToken,
+    wait::{RetryOptions, RetryPolicy},
+};
+use locklab_shop::{order::Order, outcome::Outcome};
 
 pub const TTL: Duration = Duration::from_secs(1);
 /// The work between reading and writing the stock.
 const WORK: Duration = Duration::from_millis(1);
 /// The work if a fault must hit purchases in flight.
 const LONG_WORK: Duration = Duration::from_millis(400);
+/// The initial and the maximum backoff for a lock that is held.
+const BASE: Duration = Duration::from_millis(2);
+const CAP: Duration = Duration::from_millis(50);
 /// The response timeout. A paused server responds late.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(6);
 /// How long a purchase with an idempotency key is retried.
@@ -110,18 +117,21 @@ impl Buyer {
         batch: &Batch,
         wait: Duration,
     ) -> PurchaseResult {
-        let retry = RetryPolicy::VARIANTS.choose(&mut self.rng).copied().unwrap_or_default().name();
+        let policy = RetryPolicy::VARIANTS.choose(&mut self.rng).copied().unwrap_or_default();
         let is_coverage_fault = batch.fault.is_some_and(|fault| COVERAGE_FAULTS.contains(&fault));
-        let work = if is_coverage_fault { LONG_WORK } else { WORK };
-        let path = format!(
-            "/purchase?product={}&lock={}&ttl={}ms&retry={retry}&base=2ms&cap=50ms&wait={}ms\
-             &max_retries=1000&delay={}ms",
-            batch.product,
-            products.lock.row().name,
-            TTL.as_millis(),
-            wait.as_millis(),
-            work.as_millis()
-        );
+        let delay = if is_coverage_fault { LONG_WORK } else { WORK };
+        let mut order = Order::of(products.lock.base(), batch.product.clone());
+        (order.delay, order.ttl) = (delay, TTL);
+        order.patience = RetryOptions {
+            policy,
+            base: BASE,
+            cap: CAP,
+            wait,
+            max_retries: 1_000,
+            ..order.patience
+        };
+        self.workload.settings.note(0, &order);
+        let path = http_order::path(products.lock, &order);
         let key = self.rng.random_bool(0.5).then(OwnerToken::random);
         let began = Instant::now();
         let mut result = self.send(batch, &path, key.as_ref()).await;

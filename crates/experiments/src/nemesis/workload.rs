@@ -17,11 +17,14 @@ use tokio::{
 };
 
 use super::reconcile::{AuditReply, Count};
-use crate::{ScenarioError, harness::product};
+use crate::{
+    ScenarioError,
+    harness::{product, settings::Settings},
+};
 use locklab_cli::FaultName;
 use locklab_lab::http_client::ask;
 use locklab_report::timeline::{Shade, Span};
-use locklab_shop::{measure::clock, strategy_key::StrategyKey};
+use locklab_shop::{measure::clock, product::Product, strategy_key::StrategyKey};
 
 /// The stock of a product. It is small, so that clients often race for the last units.
 const UNITS: u64 = 50;
@@ -41,6 +44,7 @@ pub struct Workload {
     /// The addresses of the Locklab servers. One that was killed comes back at another address.
     pub servers: RwLock<Vec<SocketAddr>>,
     pub strategies: Vec<StrategyProducts>,
+    pub settings: Settings,
     ledgers: Semaphore,
     /// The number of audit requests, for round-robin over the instances.
     next_server: AtomicUsize,
@@ -62,7 +66,7 @@ pub struct StrategyProducts {
 
 /// A product and its client-side totals.
 pub struct Batch {
-    pub product: String,
+    pub product: Product,
     /// The fault during which it is on sale, if there is one.
     pub fault: Option<FaultName>,
     pub count: Mutex<Count>,
@@ -74,7 +78,7 @@ impl Batch {
         fault: Option<FaultName>,
         units: u64,
     ) -> Result<Arc<Self>, ScenarioError> {
-        let product = product("nemesis", lock)?.to_string();
+        let product = product("nemesis", lock)?;
         let count = Mutex::new(Count { units, ..Count::default() });
         Ok(Arc::new(Self { product, fault, count }))
     }
@@ -119,7 +123,8 @@ impl Workload {
             locks.iter().map(|&lock| StrategyProducts::new(lock)).collect::<Result<_, _>>()?;
         let ledgers = Semaphore::new(CONCURRENT_AUDITS);
         let next_server = AtomicUsize::new(0);
-        Ok(Self { servers: RwLock::default(), strategies, ledgers, next_server })
+        let settings = Settings::default();
+        Ok(Self { servers: RwLock::default(), strategies, settings, ledgers, next_server })
     }
 
     pub fn server(&self, number: usize) -> SocketAddr {

@@ -85,7 +85,7 @@ async fn run_buyers(
     labs[0].faults().end_pauses();
     let order =
         Order { patience: fixed_retry(BASE, STEP_TIMEOUT), ..Order::of(lock, product.clone()) };
-    let second = labs[1].shop().purchase(&order).await;
+    let second = two_buyers::buy(&labs[1], 1, &order).await;
     let redis = &labs[0].backends().redis;
     if !gives_up {
         stock.set_mode(LinkMode::All).await?;

@@ -188,7 +188,7 @@ async fn run_buyers(
         return Err(ScenarioError::NotMeasured(reason.to_owned()));
     }
     let second = Order { patience: fixed_retry(BASE, wait.min(SECOND_WAIT)), ..order() };
-    let second = testbed.labs[1].shop().purchase(&second).await;
+    let second = two_buyers::buy(&testbed.labs[1], 1, &second).await;
     let (first, _) = first.end().await?;
     let final_state = FinalState::of_all(&testbed.labs, &product, lock.into()).await?;
     let receipts = [first, second];

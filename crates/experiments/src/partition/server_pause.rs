@@ -13,7 +13,7 @@ use tokio::time::{self, Duration};
 use super::{Context, fenced, testbed::TestbedOptions};
 use crate::{
     AGAIN, FinalState, Progress, STEP_TIMEOUT, ScenarioError, StallMonitor,
-    harness::{holder_process::fixed_retry, schedule::Purchases},
+    harness::{holder_process::fixed_retry, http_order, schedule::Purchases, settings, two_buyers},
     poll,
 };
 use locklab_embedded::{Embedded, locklab};
@@ -53,7 +53,10 @@ pub async fn pause(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
     let monitor = StallMonitor::start();
     let purchases = locks.iter().map(|&lock| {
         let address = stale.address();
-        let path = path(context, lock);
+        let order = Order { ttl: context.args.ttl, ..Order::of(lock, product(lock)) };
+        settings::note(0, &order);
+        let path = http_order::path(lock.into(), &order);
+        let path = format!("{path}&fault=pause:{}ms@write", PAUSE.as_millis());
         tokio::spawn(async move { ask(address, Method::POST, &path).await })
     });
     let purchases: Vec<_> = purchases.collect();
@@ -62,7 +65,8 @@ pub async fn pause(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
     let sales = locks.iter().map(async |&lock| {
         let ttl = context.args.ttl;
         let retry = fixed_retry(BASE, STEP_TIMEOUT);
-        fresh.purchase(&Order { ttl, patience: retry, ..Order::of(lock, product(lock)) }).await
+        let order = Order { ttl, patience: retry, ..Order::of(lock, product(lock)) };
+        two_buyers::buy(&testbed.labs[0], 1, &order).await
     });
     let sales = join_all(sales).await;
     stale.signal(Signal::SIGCONT).map_err(io::Error::from)?;
@@ -124,14 +128,6 @@ fn claim(lock: StrategyId) -> String {
 }
 
 /// The request for a purchase that pauses after its lease check.
-fn path(context: &Context<'_>, lock: StrategyId) -> String {
-    let name = lock.row().name;
-    let product = product(lock);
-    let pause = PAUSE.as_millis();
-    let ttl = context.args.ttl.as_micros();
-    format!("/purchase?product={product}&lock={name}&ttl={ttl}us&fault=pause:{pause}ms@write")
-}
-
 /// Waits until the server's metrics show `count` paused purchases.
 async fn until_paused(server: &Embedded, count: usize) -> Result<(), ScenarioError> {
     let expected = format!("locklab_faults_active{{fault=\"pause\"}} {count}");

@@ -9,7 +9,7 @@ use tokio::{
     time::{self, Duration, Instant},
 };
 
-use crate::{AGAIN, STEP_TIMEOUT, ScenarioError};
+use crate::{AGAIN, STEP_TIMEOUT, ScenarioError, harness::settings};
 use locklab_cli::PartitionArgs;
 use locklab_locks::{lock::Votes, wait::RetryOptions};
 use locklab_shop::{
@@ -60,6 +60,11 @@ impl Clients {
         let (sender, attempts) = watch::channel(Vec::new());
         let mut buyers = JoinSet::new();
         let ttl = args.ttl;
+        let order = move || {
+            let order = Order::of(lock, Product::default());
+            Order { delay: WORK, ttl, patience: retry(), ..order }
+        };
+        settings::note(0, &order());
         let early_units = Arc::new(Semaphore::new(args.purchases as usize / 2));
         for (_, shop) in (0..args.concurrency).zip(shops.iter().cycle()) {
             let shop = Arc::clone(shop);
@@ -68,8 +73,7 @@ impl Clients {
             buyers.spawn(async move {
                 loop {
                     let permit = early_units.acquire().await.ok();
-                    let order = Order::of(lock, Product::default());
-                    let order = Order { delay: WORK, ttl, patience: retry(), ..order };
+                    let order = order();
                     let began = Instant::now();
                     let Receipt { outcome, votes, failure, .. } = shop.purchase(&order).await;
                     let ended = Instant::now();

@@ -19,6 +19,7 @@ pub(super) fn render(report: &Report) -> Markup {
             section.part.panel {
                 (header(&part.title, part))
                 @if let Some(best) = report.table(part, "best") { (ranking(report, best)) }
+                @if let Some(settings) = report.table(part, "settings") { (render_table(settings)) }
             }
             (fold("Latency, fairness and cost, by retry policy", &html! {
                 @for table in part.tables.iter().filter(|it| it.is_detail) { (render_table(table)) }

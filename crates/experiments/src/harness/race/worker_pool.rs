@@ -18,7 +18,7 @@ use super::{
     buyer_plan::Plan,
     worker_process::{WorkerCommand, WorkerEvent},
 };
-use crate::{AGAIN, Harness, ScenarioError};
+use crate::{AGAIN, Harness, ScenarioError, harness::settings};
 use locklab_report::RunEntry;
 use locklab_shop::measure::{clock, proc};
 
@@ -140,6 +140,9 @@ impl WorkerPool {
         index: usize,
         command: &WorkerCommand,
     ) -> Result<(), ScenarioError> {
+        if let WorkerCommand::Plans(plans) = command {
+            plans.iter().for_each(|plan| settings::note(plan.buyer, &plan.order));
+        }
         let mut line = serde_json::to_vec(command).map_err(io::Error::from)?;
         line.push(b'\n');
         if let Some(stdin) = &mut self.workers[index].child.stdin {
