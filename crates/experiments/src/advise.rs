@@ -302,8 +302,8 @@ fn comparison(results: &[(StrategyId, Measurement)], fits: usize, has_code: bool
         false => ". The recommended code was not run: each strategy sold sample stock instead",
     };
     let title = format!(
-        "Results of a race, and of pausing a lock holder past its TTL. With fewer than 100 \
-         sales, p99 is the maximum{scope}"
+        "Results of a race, and of pausing a lock holder past its TTL. p99 is the latency \
+         excluding work. With fewer than 100 sales, it is the maximum{scope}"
     );
     part.table(title, &columns, results.iter().map(|(lock, it)| row(*lock, it)).collect());
     part

@@ -81,7 +81,7 @@ pub struct Sample {
     pub purchases: usize,
     /// How many units were sold, by the ledger.
     pub sold: i64,
-    /// Throughput: sales per second, confirmed within the measured time.
+    /// Throughput: sales per second of the measured time.
     pub sold_per_s: f64,
     /// The latency of each sale, excluding work, in ms.
     pub waits_ms: Vec<f64>,
@@ -192,7 +192,7 @@ impl Cell {
         let began_ns = entries.iter().map(|entry| entry.began_ns).min().unwrap_or_default();
         let until_ns = began_ns.saturating_add(load.duration.as_nanos() as u64);
         let sales = || entries.iter().filter(|entry| entry.success);
-        let in_time = sales().filter(|entry| entry.ended_ns <= until_ns).count();
+        let in_time = sales().map(|entry| share_in_time(entry.ended_ns, until_ns, load.work));
         let tries: u64 = entries.iter().map(|entry| 1 + u64::from(entry.retries)).sum();
         let units = |buyer| sales().filter(|entry| entry.buyer == buyer).count() as f64;
         let units: Vec<f64> = (0..load.buyers).map(units).collect();
@@ -215,7 +215,7 @@ impl Cell {
             run,
             purchases: entries.len(),
             sold,
-            sold_per_s: in_time as f64 / load.duration.as_secs_f64(),
+            sold_per_s: in_time.fold(0.0, |sum, it| sum + it) / load.duration.as_secs_f64(),
             waits_ms: sales().map(|entry| (entry.duration_ms - entry.work_ms).max(0.0)).collect(),
             holds_ms: holds.collect(),
             hand_offs_ms: hand_offs(&final_state.history),
@@ -238,6 +238,15 @@ impl Cell {
     }
 }
 
+/// How much of a sale counts toward a run that ends at `until_ns`: the share of its work that was
+/// done by then. Counting only whole sales would understate the rate of long work.
+fn share_in_time(ended_ns: u64, until_ns: u64, work: Duration) -> f64 {
+    match ended_ns.saturating_sub(until_ns) {
+        0 => 1.0,
+        late_ns => (1.0 - late_ns as f64 / work.as_nanos() as f64).max(0.0),
+    }
+}
+
 /// The longest interval without a sale between the start and the end.
 fn longest_gap(began_ns: u64, mut sold_ns: Vec<u64>, ended_ns: u64) -> u64 {
     sold_ns.extend([began_ns, ended_ns]);
@@ -252,6 +261,17 @@ fn since(before: CpuTimes, after: CpuTimes) -> CpuTimes {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn rate_does_not_depend_on_where_the_run_ends() {
+        let work = Duration::from_nanos(300);
+        for until_ns in [150, 300, 500, 899] {
+            let sales = [300, 600, 900, 1_200].map(|it| share_in_time(it, until_ns, work));
+            let per_work = sales.iter().sum::<f64>() / until_ns as f64 * 300.0;
+            assert!((per_work - 1.0).abs() < 1e-9, "{until_ns}: {sales:?}");
+        }
+        assert_eq!([500, 501].map(|it| share_in_time(it, 500, Duration::ZERO)), [1.0, 0.0]);
+    }
 
     /// Clients start no purchase after 100 ns.
     #[test]

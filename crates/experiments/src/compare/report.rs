@@ -56,7 +56,8 @@ fn overview(part: &mut Part, mut best: Vec<CellSamples<'_>>) {
         ]
     };
     let columns = ["strategy", "retry", "sold/s", "p99 ms", ""];
-    let title = "Throughput with the best retry policy (--html FILE has the details)";
+    let title = "Throughput with the best retry policy, and p99 latency excluding work (--html FILE \
+        has the details)";
     part.table(title, &columns, best.iter().map(row).collect());
     let speeds = best.iter().map(|of| of.group(&of.name(), |it| it.sold_per_s)).collect();
     part.pictures.push(Picture::bars("Throughput", "units/s", speeds));
@@ -285,9 +286,10 @@ type Column = (&'static str, Aggregate, fn(&Sample) -> f64);
 
 const TABLES: [(&str, &[Column]); 4] = [
     (
-        "Throughput, and latency excluding work (min to max over runs). p50 and p99 omit the \
-         clients that gave up. Those clients are counted in attempts per sale. With fewer than 100 \
-         sales in a run, p99 is the maximum. In all tables, – means not measured",
+        "Throughput, and latency excluding work (min to max over runs). A sale that ends after the \
+         run counts by the share of its work within the run. p50 and p99 omit the clients that \
+         gave up. Those clients are counted in attempts per sale. With fewer than 100 sales in a \
+         run, p99 is the maximum. In all tables, – means not measured",
         &[
             ("sold/s", Aggregate::Spread, |it| it.sold_per_s),
             ("p50 ms", Aggregate::Median, |it| sample::median(&it.waits_ms)),

@@ -74,5 +74,6 @@ fn ranking(report: &Report, table: &Table) -> Markup {
                 }
             }
         }
+        p.note { "p99 is the latency of a sale, excluding its work." }
     }
 }
