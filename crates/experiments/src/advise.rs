@@ -39,7 +39,7 @@ use locklab_cli::{AdviseArgs, Change, Config, EXIT_USAGE, Spread, WorkWhen, name
 use locklab_report::{CheckResult, Part, Report, Table};
 use locklab_shop::{
     measure::sample,
-    strategy::{StrategyId, server::Store},
+    strategy::{Family, StrategyId, server::Store},
 };
 
 /// The recommended strategy for stock in this store, the reason, and the `locklab advise` flags for
@@ -268,7 +268,11 @@ fn suitable_strategies_part(assessments: &[(StrategyId, Fit)]) -> Part {
     for (id, assessment) in assessments {
         let Ok(reason) = assessment else { continue };
         let row = id.row();
-        let kind = if is_lock(*id) { "lock" } else { "no lock" };
+        let kind = match row.family {
+            Family::Lock => "lock",
+            Family::LockFree if row.locks_rows() => "row lock",
+            Family::LockFree => "no lock",
+        };
         reasons.push([row.name, kind, reason].map(str::to_owned).to_vec());
         let expected = row.expected.description();
         guarantees.push([row.name, expected, row.fails].map(str::to_owned).to_vec());
@@ -331,4 +335,17 @@ fn row(lock: StrategyId, measurement: &Measurement) -> Vec<String> {
         }
         .to_owned(),
     ]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_strategy_without_any_lock_is_of_the_kind_no_lock() {
+        let ids = [StrategyId::Mutex, StrategyId::PostgresRow, StrategyId::PostgresAtomic];
+        let part = suitable_strategies_part(&ids.map(|id| (id, Ok(String::new()))));
+        let kinds = Vec::from_iter(part.tables[0].rows.iter().map(|row| &*row[1]));
+        assert_eq!(kinds, ["lock", "row lock", "no lock"]);
+    }
 }

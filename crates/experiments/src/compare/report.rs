@@ -110,13 +110,13 @@ pub fn side_by_side(
         part.pictures.push(Picture::bars(&title, "units/s", speeds));
     }
     let best = best(locks, samples);
-    for family in [Family::Lock, Family::LockFree] {
+    for (family, group) in [(Family::Lock, "locks"), (Family::LockFree, "data store only")] {
         let own = best.iter().filter(|of| of.cell.lock.row().family == family);
         let waits_ms =
             |of: &CellSamples<'_>| of.samples.iter().flat_map(|it| it.waits_ms.clone()).collect();
         let waits: Vec<Group> = own.map(|of| Group::new(&of.name(), waits_ms(of))).collect();
         if !waits.is_empty() {
-            let title = format!("Latency excluding work ({family}, best retry policy)");
+            let title = format!("Latency excluding work ({group}, best retry policy)");
             part.pictures.push(Picture::distribution(&title, "ms", waits));
         }
     }

@@ -233,9 +233,6 @@ impl<'a> StrategyRace<'a> {
                     div.small { (narrow(&it, TELEPHONE)) }
                 }
             }
-            @if self.timelines.is_empty() && self.outcome().is_some() {
-                p.seen { "There is no timeline, because no purchase held a lock." }
-            }
         }
     }
 
