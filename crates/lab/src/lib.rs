@@ -221,7 +221,16 @@ impl Lab {
     /// Flushes the history, releases all leases, and stops the embedded servers. All purchases must
     /// have finished.
     pub async fn close(self) {
-        let Self { shop, embedded, release_task, closing, background, release_timeout, .. } = self;
+        let Self {
+            shop,
+            backends,
+            embedded,
+            release_task,
+            closing,
+            background,
+            release_timeout,
+            ..
+        } = self;
         // Records that do not reach the store in time are lost. The ledger still has every sale.
         time::timeout(release_timeout, shop.close()).await.ok();
         drop(closing);
@@ -231,6 +240,8 @@ impl Lab {
             // The error only says that the task was aborted.
             task.await.ok();
         }
+        // This ends the health probes, which would report the stopped servers as down.
+        drop((shop, backends));
         let servers = embedded.into_iter().filter_map(|(_, server)| Arc::into_inner(server));
         let stop = servers.map(Embedded::stop);
         join_all(stop).await;

@@ -138,6 +138,8 @@ impl HttpLab {
         }
         // This is the last reference, because all races have ended.
         let Some(lab) = Arc::into_inner(inner) else { return false };
+        // Its clients must not outlive the embedded servers.
+        drop(app);
         lab.close().await;
         abandoned == 0 && resets.is_ok()
     }

@@ -17,6 +17,7 @@ use tokio::{
 use crate::support::{
     draining::DrainProbe,
     locklab_server::Server,
+    log_reader::log,
     polling::until,
     redis_server::{self, Redis},
     timeouts::{DEADLINE, SHORT_REDIS_TIMEOUT},
@@ -65,6 +66,20 @@ async fn exited_redis_leaves_nothing_behind() {
     assert!(!is_gone(&child), "its log is there");
     server.signal(Signal::SIGKILL);
     until("its folder is gone as well", async || is_gone(&child)).await;
+}
+
+/// MySQL is slow to stop, which leaves time for a probe of the servers that have stopped.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_clean_shutdown_reports_no_outage() {
+    let server = Server::start_with_log(&["--embed=postgres,mysql"]);
+    for lock in ["safe", "postgres-advisory"] {
+        server.reset_for(lock, "p", 1).await;
+        server.post(&format!("/purchase?product=p&lock={lock}")).await.assert_outcome("sold");
+    }
+    let log = log(server).await;
+    assert!(!log.contains("is down"), "{log}");
 }
 
 /// The log's reader has gone: the server still notices outages, and still stops.
