@@ -6,9 +6,9 @@ use locklab_cli::Cli;
 use reqwest::{Method, header::ACCEPT};
 
 use crate::support::{
-    binary::{command_of, example, list, measured, text},
+    binary::{command_of, example, expect_report, list, measured, text},
     contract_checks::verdict,
-    locklab_server::{Server, assert_sold},
+    locklab_server::{Server, assert_sold, count},
     log_reader::log,
     polling::until,
 };
@@ -121,6 +121,36 @@ async fn the_example_sells_from_two_processes() {
     let listed = server.get("/strategies").await.json;
     assert_eq!(list(&listed, "strategies").len(), 21, "released k6 scripts reject a longer list");
     assert_eq!(list(&listed, "added").last().unwrap()["name"], "unlink");
+}
+
+#[tokio::test]
+async fn the_example_of_a_lock_and_a_lock_free_strategy_sells_correctly() {
+    let server = Server::run(command_of(&example("own_strategies"), &[])).discard_log();
+    for lock in ["lease-key", "one-script"] {
+        let buy = format!("product={lock}&lock={lock}&ttl=60s");
+        server.post(&format!("/purchase?{buy}")).await.with_status(404);
+        server.reset_for(lock, lock, 10).await;
+        for _ in 0..2 {
+            server.post_with_key(&format!("/purchase?{buy}"), lock).await.assert_outcome("sold");
+        }
+        let replies = server
+            .race(20, &format!("{buy}&retry=notify&base=50ms&wait=60s&max_retries=1000"))
+            .await;
+        assert_eq!(count(&replies, "sold"), 9, "{lock}");
+        assert_sold(&server.audit(lock).await, 10);
+    }
+    server.reset("p", 1).await;
+    let _holder = server.hold("/purchase?product=p&lock=lease-key&ttl=60s", "before-write").await;
+    let locks = server.get("/locks?product=p").await.json;
+    assert_eq!((&locks["locks"][0]["name"], list(&locks, "unseen")), (&"lease:p".into(), &[][..]));
+}
+
+#[tokio::test]
+async fn the_example_of_a_lock_and_a_lock_free_strategy_passes_the_scenarios() {
+    for flags in [["pitfalls", "--lock=lease-key"], ["crash", "--lock=one-script"]] {
+        expect_report(command_of(&example("own_strategies"), &[flags[0], flags[1], "--json"]))
+            .await;
+    }
 }
 
 /// The caller of such a parser would get the base.
