@@ -1,5 +1,12 @@
-//! The `locklab` program with two locks that claim the guarantee of `safe`, and break it.
-//! `oversell --lock=no-nx` exposes one, and `pitfalls --lock=plain-del` the other.
+//! The `locklab` program with flawed strategies, each of which claims the guarantee of its base.
+//!
+//! | strategy | result |
+//! |---|---|
+//! | `no-nx` | `oversell` fails it |
+//! | `plain-del` | `pitfalls` fails it |
+//! | `get-then-del` | no scenario fails it, because none pauses a release. `locklab check` does |
+//! | `late-ttl` | `pitfalls` fails it |
+//! | `repaired-ttl` | `pitfalls` passes it: the flaw of `late-ttl` only delays the next buyer |
 
 use std::process::ExitCode;
 
@@ -11,14 +18,20 @@ use locklab_locks::{
         Attempt, Claim, Grant, ReleaseOutcome,
         safe::{KeyLockVariant, lock_key},
     },
+    step::Step,
 };
-use locklab_shop::strategy::StrategyId;
+use locklab_shop::strategy::{Expected, StrategyId};
 use tokio::time::Instant;
 
 fn main() -> Result<ExitCode, RegisterError> {
     registry::register([
         Definition::redis_lock::<NoNx>("no-nx", StrategyId::Safe).title("SET without NX"),
         Definition::redis_lock::<PlainDel>("plain-del", StrategyId::Safe).title("Plain DEL"),
+        Definition::redis_lock::<GetThenDel>("get-then-del", StrategyId::Safe),
+        Definition::redis_lock::<LateTtl<false>>("late-ttl", StrategyId::Naive)
+            .expected(Expected::ExactWithinTtl),
+        Definition::redis_lock::<LateTtl<true>>("repaired-ttl", StrategyId::Naive)
+            .expected(Expected::ExactWithinTtl),
     ])?;
     Ok(locklab::program::run())
 }
@@ -54,5 +67,48 @@ impl KeyLockVariant for PlainDel {
         del.arg(lock_key(redis, name));
         let is_deleted = redis.command(Op::Release, &del).await?;
         Ok(if is_deleted { ReleaseOutcome::Released } else { ReleaseOutcome::Expired })
+    }
+}
+
+/// Checks the owner in the client. If the lock changes hands before the DEL, it frees the new one.
+struct GetThenDel;
+
+impl KeyLockVariant for GetThenDel {
+    async fn release(
+        redis: &RedisClient,
+        name: &str,
+        claim: &Claim,
+    ) -> Result<ReleaseOutcome, BackendError> {
+        let get = redis::Cmd::get(lock_key(redis, name));
+        let owner: Option<String> = redis.command(Op::Release, &get).await?;
+        if owner.as_deref() != Some(claim.token.as_str()) {
+            return Ok(ReleaseOutcome::Expired);
+        }
+        PlainDel::release(redis, name, claim).await
+    }
+}
+
+/// Sets the TTL with a second command. With `REPAIRS`, a waiter sets a TTL that is missing.
+struct LateTtl<const REPAIRS: bool>;
+
+impl<const REPAIRS: bool> KeyLockVariant for LateTtl<REPAIRS> {
+    async fn grant(
+        redis: &RedisClient,
+        name: &str,
+        claim: &Claim,
+    ) -> Result<Attempt, BackendError> {
+        let deadline = Instant::now() + claim.ttl;
+        let key = lock_key(redis, name).to_string();
+        let create = redis::Cmd::set_nx(&key, claim.token.as_str());
+        let expire = redis::Cmd::pexpire(&key, claim.ttl_ms() as i64);
+        if redis.command(Op::Acquire, &create).await? {
+            claim.faults.inject(Step::BetweenSetnxAndExpire).await?;
+            redis.command::<()>(Op::Acquire, &expire).await?;
+            return Ok(Attempt::Granted(Grant::until(deadline)));
+        }
+        if REPAIRS && redis.command::<i64>(Op::Acquire, &redis::Cmd::pttl(&key)).await? == -1 {
+            redis.command::<()>(Op::Acquire, &expire).await?;
+        }
+        Ok(Attempt::Busy)
     }
 }

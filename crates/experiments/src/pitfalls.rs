@@ -102,7 +102,8 @@ impl Trial<'_> {
     async fn holder(self) -> Result<Option<Holder>, ScenarioError> {
         let manager = self.harness.lab.shop().lock_manager_under(self.lock);
         let Some(holders) = manager.and_then(|it| it.lock().holders()) else {
-            return Err(ScenarioError::NotMeasured("the lock cannot be inspected".to_owned()));
+            let reason = "the lock cannot be inspected. Implement `Lock::holders` for it";
+            return Err(ScenarioError::NotMeasured(reason.to_owned()));
         };
         Ok(holders.held(std::slice::from_ref(self.product)).await?.pop().flatten())
     }

@@ -40,7 +40,7 @@ pub const TELEPHONE: i32 = 330;
 #[must_use]
 pub fn result(report: &Report, is_served: bool) -> Markup {
     let (raced, others) = partition(report);
-    match report.scenario {
+    let result = match report.scenario {
         "advise" => advice::render(report),
         "compare" => comparison::render(report),
         _ if raced.is_empty() => html! {
@@ -53,7 +53,12 @@ pub fn result(report: &Report, is_served: bool) -> Markup {
             (race::summary(report, &raced, View::Report))
             (race::details(report, &raced, &others, is_served))
         },
-    }
+    };
+    html! { (scope(report)) (result) }
+}
+
+fn scope(report: &Report) -> Markup {
+    html! { @if let Some(scope) = report.scope() { p.verdict.not-passed { (prose(&scope)) } } }
 }
 
 /// Renders what a race's page shows first: each strategy's verdict, timeline, explanation and
@@ -62,6 +67,7 @@ pub fn result(report: &Report, is_served: bool) -> Markup {
 pub fn race_summary(report: &Report) -> Markup {
     html! {
         @if let Some(answer) = &report.answer { p.verdict.not-passed { (prose(answer)) } }
+        (scope(report))
         (race::summary(report, &partition(report).0, View::Page))
     }
 }

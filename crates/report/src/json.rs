@@ -19,6 +19,8 @@ struct ReportJson<'a> {
     servers: &'a [ServerVersion],
     #[serde(skip_serializing_if = "Option::is_none")]
     answer: Option<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    scope: Option<String>,
     #[serde(flatten)]
     runs: &'a Runs,
     parts: Vec<PartJson<'a>>,
@@ -69,6 +71,7 @@ impl Serialize for Report {
             host,
             servers,
             answer,
+            scope: self.scope(),
             runs,
             parts,
         }

@@ -13,6 +13,7 @@ mod purchase_record;
 mod race_run;
 mod safety_result;
 mod schedule;
+mod scope;
 mod section;
 mod sentence;
 mod subject;

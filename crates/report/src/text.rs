@@ -76,7 +76,11 @@ fn write_result(f: &mut fmt::Formatter<'_>, report: &Report) -> fmt::Result {
     let style = style(report.met(), report.subject());
     write!(f, "{}: {style}", report.scenario)?;
     wrap(f, report.scenario.len() + 2, &report.passed())?;
-    writeln!(f, "{style:#}")
+    write!(f, "{style:#}")?;
+    if let Some(scope) = report.scope() {
+        wrap(f, 0, &scope)?;
+    }
+    writeln!(f)
 }
 
 fn write_part(f: &mut fmt::Formatter<'_>, part: &Part, subject: Subject) -> fmt::Result {

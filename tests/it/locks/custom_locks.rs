@@ -112,6 +112,43 @@ async fn a_report_attributes_nothing_to_the_base() {
     assert_names_only("no-nx", &file("run.json"));
 }
 
+/// Runs a scenario of `broken_locks`. Returns its exit code, its text on one line, and its page.
+async fn flawed(arguments: &[&str]) -> (i32, String, String) {
+    let folder = tempfile::tempdir().unwrap();
+    let mut command = command_of(&example("broken_locks"), arguments);
+    command.arg("--html=report.html").current_dir(folder.path());
+    let output = measured(command).await;
+    let printed = text(&output.stdout).split_whitespace().collect::<Vec<_>>().join(" ");
+    let page = std::fs::read_to_string(folder.path().join("report.html")).unwrap();
+    (output.status.code().unwrap(), printed, page)
+}
+
+#[tokio::test]
+async fn a_pass_says_what_was_not_tested() {
+    for (lock, is_custom) in [("--lock=get-then-del", true), ("--lock=safe", false)] {
+        let (code, printed, page) =
+            flawed(&["pitfalls", "--part=late-release", "--quiet", lock]).await;
+        assert_eq!(code, 0, "{printed}");
+        for (output, limit) in [
+            (&printed, "Not tested for `get-then-del`: a pause between"),
+            (&printed, "if nothing interrupts that release"),
+            (&page, "<code>locklab check</code> tests that"),
+            (&page, "\"scope\":\"Not tested for"),
+        ] {
+            assert_eq!(output.contains(limit), is_custom, "{lock}: {limit}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn an_acquire_of_two_commands_is_judged_by_its_outcome() {
+    let run = async |lock| flawed(&["pitfalls", "--part=missing-ttl", lock]).await;
+    let ((stuck, ..), (code, printed, _)) =
+        tokio::join!(run("--lock=late-ttl"), run("--lock=repaired-ttl"));
+    assert_eq!((stuck, code), (1, 0), "{printed}");
+    assert!(printed.contains("the lock had no TTL"), "{printed}");
+}
+
 #[tokio::test]
 async fn the_example_sells_from_two_processes() {
     let server = Server::run(command_of(&example("own_lock"), &["--servers=2"])).discard_log();

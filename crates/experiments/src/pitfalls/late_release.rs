@@ -41,7 +41,7 @@ pub(super) async fn run(trial: Trial<'_>, part: &mut Part) -> Result<Run, Scenar
     let Trial { harness, lock, product, number, .. } = trial;
     let observed = interleave(trial).await?;
     let final_state = FinalState::of(&harness.lab, product, lock).await?;
-    observed.judge(part, trial.expects_bug(), &final_state);
+    observed.judge(part, trial, &final_state);
     if number == 1 {
         part.pictures.extend(observed.picture(&final_state));
     }
@@ -105,7 +105,7 @@ impl Observed {
         self.entries.iter().map(|entry| &*entry.order_id).zip([FIRST, SECOND, THIRD]).collect()
     }
 
-    fn judge(&self, part: &mut Part, expects_bug: bool, final_state: &FinalState) {
+    fn judge(&self, part: &mut Part, trial: Trial<'_>, final_state: &FinalState) {
         let [_, second, third] = &self.entries;
         let release = format!(
             "the {SECOND} took the expired lock for {LONG_TTL:?}, and read the stock. After the \
@@ -118,16 +118,18 @@ impl Observed {
             describe_outcome(second.outcome),
             final_state.numbers()
         );
-        if expects_bug {
+        if trial.expects_bug() {
             part.check("the late DEL frees the second buyer's lock", release, self.is_deleted);
             let is_oversold = third.success && final_state.tally.oversold() == 1;
             part.check("a third buyer gets in, so the product is oversold", sales, is_oversold);
         } else {
-            part.check(
-                "the late release leaves the second buyer's lock",
-                release,
-                !self.is_deleted,
-            );
+            let claim = match trial.lock.is_custom() {
+                true => {
+                    "the late release leaves the second buyer's lock, if nothing interrupts that release"
+                }
+                false => "the late release leaves the second buyer's lock",
+            };
+            part.check(claim, release, !self.is_deleted);
             let is_exact = third.outcome == Outcome::Busy && final_state.is_exact(UNITS);
             part.check("a third buyer is blocked, so there is no oversell", sales, is_exact);
         }

@@ -22,7 +22,7 @@ use locklab_report::{
 use locklab_shop::{measure::clock, order::Order, outcome::Outcome};
 
 const NEXT: &str = "next buyer";
-/// For how many TTLs the next buyer retries a lock that has no TTL.
+/// For how many TTLs the next buyer retries a lock that is expected to be stuck.
 const TTLS_AWAITED: u32 = 3;
 
 pub(super) async fn run(trial: Trial<'_>, part: &mut Part) -> Result<(), ScenarioError> {
@@ -46,7 +46,9 @@ pub(super) async fn run(trial: Trial<'_>, part: &mut Part) -> Result<(), Scenari
         Some(_) => ("the lock had no TTL".to_owned(), None),
         None => ("the lock had already expired".to_owned(), Some(killed_ns)),
     };
-    let wait = if expires_ns.is_some() { ttl + SLACK } else { ttl * TTLS_AWAITED };
+    // A lock without a TTL may still become free, if a waiter repairs it.
+    let wait =
+        if expires_ns.is_none() && trial.expects_bug() { ttl * TTLS_AWAITED } else { ttl + SLACK };
     let next = Order { patience: holder_process::fixed_retry(RETRY_DELAY, wait), ..order() };
     let next = holder_process::buy(harness, Plan::new(1, lock, next)).await?;
     let is_stuck = trial.holder().await?.is_some_and(|holder| holder.ends == Expiry::Never);
@@ -63,16 +65,20 @@ pub(super) async fn run(trial: Trial<'_>, part: &mut Part) -> Result<(), Scenari
         let claim = "EXPIRE is never sent, so the lock blocks every later buyer";
         part.check(claim, observed, is_stuck && is_blocked);
     } else {
-        // A custom acquire may have several commands, and the kill came after all of them.
-        let claim = match lock.is_custom() && step == Step::AfterAcquire {
-            true => "the lock has a TTL after a complete acquire, so the next buyer is served",
-            false => "the lock is created with its TTL, so the next buyer is served",
+        // The commands of a custom lock are unknown, so only its outcome is judged.
+        let (claim, is_explained) = match step {
+            _ if !lock.is_custom() => (
+                "the lock is created with its TTL, so the next buyer is served",
+                expires_ns.is_some(),
+            ),
+            Step::AfterAcquire => {
+                ("the next buyer is served after a kill that follows a complete acquire", true)
+            }
+            _ => {
+                ("the next buyer is served after a kill between the commands of the acquire", true)
+            }
         };
-        part.check(
-            claim,
-            observed,
-            expires_ns.is_some() && next.success && final_state.is_exact(1),
-        );
+        part.check(claim, observed, is_explained && next.success && final_state.is_exact(1));
     }
     let lesson = if is_stuck { "its lock never expires" } else { "the next buyer waited {}" };
     part.waited("time that the next buyer waited", lesson, vec![next.wait_ms]);
@@ -95,7 +101,7 @@ fn picture(
     expires_ns: Option<u64>,
     next: &RunEntry,
 ) -> Picture {
-    let until_ns = expires_ns.unwrap_or(next.ended_ns);
+    let until_ns = expires_ns.unwrap_or(next.began_ns + (next.wait_ms * 1e6) as u64);
     let held = Span { from_ns: killed_ns, until_ns, shade: Shade::Granted };
     let recorded = final_state.timeline(|id| (id == next.order_id).then(|| NEXT.to_owned()));
     let mut timeline = Timeline {
