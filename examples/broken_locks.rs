@@ -7,9 +7,11 @@
 //! | `get-then-del` | no scenario fails it, because none pauses a release. `locklab check` does |
 //! | `late-ttl` | `pitfalls` fails it |
 //! | `repaired-ttl` | `pitfalls` passes it: the flaw of `late-ttl` only delays the next buyer |
+//! | `no-ledger` | `oversell` fails it |
 
-use std::process::ExitCode;
+use std::{process::ExitCode, sync::Arc};
 
+use async_trait::async_trait;
 use locklab::registry::{self, Definition, RegisterError};
 use locklab_locks::{
     clients::{metrics::Op, redis::RedisClient},
@@ -20,7 +22,14 @@ use locklab_locks::{
     },
     step::Step,
 };
-use locklab_shop::strategy::{Expected, StrategyId};
+use locklab_shop::{
+    history::recorder::OrderRecorder,
+    lock_free::LockFreeStrategy,
+    order::{Order, receipt::Receipt},
+    outcome::Outcome,
+    stock::Stock,
+    strategy::{Expected, StrategyId},
+};
 use tokio::time::Instant;
 
 fn main() -> Result<ExitCode, RegisterError> {
@@ -32,6 +41,7 @@ fn main() -> Result<ExitCode, RegisterError> {
             .expected(Expected::ExactWithinTtl),
         Definition::redis_lock::<LateTtl<true>>("repaired-ttl", StrategyId::Naive)
             .expected(Expected::ExactWithinTtl),
+        Definition::lock_free("no-ledger", StrategyId::Atomic, |_| Ok(Arc::new(NoLedger))),
     ])?;
     Ok(locklab::program::run())
 }
@@ -110,5 +120,15 @@ impl<const REPAIRS: bool> KeyLockVariant for LateTtl<REPAIRS> {
             redis.command::<()>(Op::Acquire, &expire).await?;
         }
         Ok(Attempt::Busy)
+    }
+}
+
+/// Confirms every purchase, and records none in the ledger.
+struct NoLedger;
+
+#[async_trait]
+impl LockFreeStrategy for NoLedger {
+    async fn sell(&self, _: &Order, _: &dyn Stock, receipt: &mut Receipt, _: &mut OrderRecorder) {
+        receipt.outcome = Outcome::Sold;
     }
 }

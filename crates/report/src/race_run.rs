@@ -104,7 +104,11 @@ pub fn numbers(tally: &Tally, ok: bool) -> String {
         (oversold @ 1.., _) => format!("The product was oversold by {oversold}"),
         (_, 1) => "Nothing was oversold, but 1 update was lost".to_owned(),
         (_, lost @ 2..) => format!("Nothing was oversold, but {lost} updates were lost"),
-        _ => "Nothing was oversold".to_owned(),
+        _ if ok => "Nothing was oversold".to_owned(),
+        // The ledger may lack sales, so it cannot rule out an oversell.
+        _ => {
+            return format!("The ledger counts {sold} sold from a stock of {initial}. The {found}");
+        }
     };
     format!("{sold} {units} sold from a stock of {initial}. {harm}. The {found}")
 }

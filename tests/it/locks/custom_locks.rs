@@ -150,6 +150,18 @@ async fn an_acquire_of_two_commands_is_judged_by_its_outcome() {
 }
 
 #[tokio::test]
+async fn confirmed_sales_that_the_ledger_lacks_fail_the_report() {
+    let (code, printed, page) = flawed(&["oversell", "--lock=no-ledger"]).await;
+    assert!(code == 1 && printed.contains("lacks 50 confirmed purchases"), "{printed}");
+    assert!(page.contains("adds each sale to the ledger"), "the audit blames the store");
+    assert!(!page.contains("Nothing was oversold") && !printed.contains("Not tested"), "{printed}");
+
+    let load = ["--retry=none", "--runs=1", "--duration=50ms"];
+    let (code, printed, _) = flawed(&[&["compare", "--lock=no-ledger"], &load[..]].concat()).await;
+    assert!(code == 1 && printed.contains("The ledger lacks"), "{printed}");
+}
+
+#[tokio::test]
 async fn the_example_sells_from_two_processes() {
     let server = Server::run(command_of(&example("own_lock"), &["--servers=2"])).discard_log();
     server.reset_for("unlink", "p", 10).await;

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use super::benchmark_run::{Cell, Load, Sample};
 use crate::harness::expected_result::{
-    Guarantee, NO_RACE, most_demanding_policy, record_undecided,
+    Guarantee, NO_RACE, missing_sales, most_demanding_policy, record_undecided,
 };
 use locklab_locks::wait::RetryPolicy;
 use locklab_report::Part;
@@ -40,6 +40,9 @@ pub fn judge(part: &mut Part, lock: StrategyKey, load: &Load, samples: &[&Sample
         "with retry={retries}, the clients bought {sold} units ({oversold} oversold, {lost} lost \
          updates). The {audit}"
     );
+    if let Some(missing) = missing_sales(samples.iter().map(|it| (it.waits_ms.len(), it.sold))) {
+        observed += &format!(". {missing}");
+    }
     let gaps: Vec<&String> = samples.iter().flat_map(|it| it.gaps.first()).collect();
     if let Some(first) = gaps.first() {
         observed += &format!(
@@ -52,7 +55,9 @@ pub fn judge(part: &mut Part, lock: StrategyKey, load: &Load, samples: &[&Sample
     let no_contention =
         samples.iter().map(|it| load.race(it.cell).no_contention_reason()).min().flatten();
     match guarantee {
-        _ if sold == 0 => part.unknown(claim, "a run that sells nothing proves nothing"),
+        _ if sold == 0 && is_clean => {
+            part.unknown(claim, "a run that sells nothing proves nothing");
+        }
         _ if no_contention.is_some() && is_clean => {
             part.unknown(claim, no_contention.unwrap_or_default());
         }

@@ -3,7 +3,7 @@
 use super::race::{RACES_MAX, Race};
 use crate::{FinalState, ScenarioError};
 use locklab_locks::{mistake::Mistake, wait::RetryPolicy};
-use locklab_report::{Part, Run, RunEntry};
+use locklab_report::{LockOutcome, Part, Run, RunEntry, counted};
 use locklab_shop::{
     stock::ledger::Tally,
     strategy::{Expected, Strategy},
@@ -80,7 +80,10 @@ pub async fn run_until_conclusive(
     let mut races = 1;
     loop {
         let (entries, final_state) = run(races).await?;
-        let is_conclusive = race.has_stock_for_all() || guarantee.is_conclusive(&final_state.tally);
+        // Another race must not hide an inconsistency.
+        let is_conclusive = race.has_stock_for_all()
+            || guarantee.is_conclusive(&final_state.tally)
+            || final_state.did() == Some(LockOutcome::SoldWrongly);
         if is_conclusive || races == RACES_MAX {
             return Ok((races, entries, final_state));
         }
@@ -102,6 +105,19 @@ pub fn most_demanding_policy(
     policies.into_iter().max_by_key(hardness).unwrap_or_default()
 }
 
+/// Says how many sales the ledger lacks, given each run's confirmed purchases and its ledger's
+/// count. `None` if it has them all.
+pub fn missing_sales(runs: impl Iterator<Item = (usize, i64)>) -> Option<String> {
+    let missing: i64 = runs.map(|(confirmed, sold)| (confirmed as i64 - sold).max(0)).sum();
+    (missing > 0).then(|| {
+        let purchases = counted(missing as u64, "confirmed purchase", "confirmed purchases");
+        format!(
+            "The ledger lacks {purchases}, so it cannot rule out an oversell. A strategy must \
+             add each sale to the ledger"
+        )
+    })
+}
+
 fn format_runs(runs: &[Run]) -> String {
     let range = |number: fn(&Run) -> i64| {
         let numbers = || runs.iter().map(number);
@@ -117,9 +133,11 @@ fn format_runs(runs: &[Run]) -> String {
     let sold = range(|run| run.sold);
     let initial = range(|run| run.initial_stock);
     let units = if sold == "1" { "unit was" } else { "units were" };
+    let missing = missing_sales(runs.iter().map(|run| (run.successes, run.sold)));
+    let verb = if missing.is_some() { "recorded as sold" } else { "sold" };
     let oversold = match runs.iter().any(|run| run.oversold) {
         true => format!("The product was oversold by {}", range(|run| run.units_oversold)),
-        false => "Nothing was oversold".to_owned(),
+        false => missing.unwrap_or_else(|| "Nothing was oversold".to_owned()),
     };
     // An oversell implies lost updates, so they are not reported separately.
     let lost = match runs.iter().any(|run| !run.oversold && run.lost_updates > 0) {
@@ -135,7 +153,7 @@ fn format_runs(runs: &[Run]) -> String {
         Some(races) if races > 1 => format!(". Locklab ran the race {races} times for this result"),
         _ => String::new(),
     };
-    let sales = format!("{count}{sold} {units} sold from a stock of {initial}");
+    let sales = format!("{count}{sold} {units} {verb} from a stock of {initial}");
     format!("{sales}. {oversold}{lost}. {audit}{races}")
 }
 
@@ -180,6 +198,9 @@ pub fn judge(part: &mut Part, guarantee: Guarantee, race: &Race, runs: &[Run]) {
             let name = race.lock.row().name;
             let hint = match race.mistake {
                 Some(mistake) => format!("Each purchase {}", mistake.description()),
+                None if race.lock.is_custom() => {
+                    format!("The guarantee that `{name}` declares does not cover these conditions")
+                }
                 None => format!("`{name}` is known to oversell under these conditions"),
             };
             part.check(claim, format!("{observed}. {hint}"), false);

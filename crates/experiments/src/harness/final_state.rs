@@ -83,7 +83,13 @@ impl FinalState {
 
     /// A summary of the sales and the audit result.
     pub fn numbers(&self) -> String {
-        numbers(&self.tally, self.verdict.ok)
+        let numbers = numbers(&self.tally, self.verdict.ok);
+        match self.verdict.evidence.first() {
+            Some(cause) if self.did() == Some(LockOutcome::SoldWrongly) => {
+                format!("{numbers} ({cause})")
+            }
+            _ => numbers,
+        }
     }
 
     pub fn audit(&self) -> Value {

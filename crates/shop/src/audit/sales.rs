@@ -19,6 +19,7 @@ use crate::{
     },
     history::trace::{ConfirmedSale, End, Read, Trace, Traces},
     stock::ledger::Tally,
+    strategy::Family,
     strategy_key::StrategyKey,
 };
 
@@ -50,12 +51,18 @@ pub(super) fn judge(tally: &Tally, traces: &Traces<'_>, findings: &mut Findings)
     sales.sort_by_key(|OrderSale { sale, .. }| (sale.sold, sale.fencing_token));
     let (lost, unexplained) = reconcile(tally, traces, &sales);
     if lost > 0 {
-        let line = format!(
-            "the data store confirmed the sale of {}, but now counts only {} as sold. The data \
-             store has lost writes",
-            units(tally.sold.saturating_add(lost)),
-            tally.sold
-        );
+        let confirmed = units(tally.sold.saturating_add(lost));
+        let counted = tally.sold;
+        let line = match traces.iter().find_map(custom_seller) {
+            Some(name) => format!(
+                "buyers were told that they had bought {confirmed}, but the ledger counts only \
+                 {counted} as sold. Check that `{name}` adds each sale to the ledger"
+            ),
+            None => format!(
+                "the data store confirmed the sale of {confirmed}, but now counts only {counted} \
+                 as sold. The data store has lost writes"
+            ),
+        };
         findings.add("lost sales", [line]);
     }
     findings.add("duplicate sale", duplicate_sales(traces, &sales));
@@ -70,6 +77,14 @@ pub(super) fn judge(tally: &Tally, traces: &Traces<'_>, findings: &mut Findings)
     let is_unknown = |trace: &&Trace<'_>| matches!(trace.end(), End::Unknown(_) | End::Open);
     let unknown = traces.iter().filter(is_unknown).count() as u64;
     SaleAnomalies { interleaved: count, regressions: fencing, unknown, unexplained }
+}
+
+/// The strategy of a confirmed order, if it is the user's own code that has to write the ledger.
+fn custom_seller(trace: &Trace<'_>) -> Option<&'static str> {
+    let ended = trace.ended().filter(|_| trace.end() == End::Sold)?;
+    let strategy = ended.origin.lock.parse::<StrategyKey>().ok()?;
+    let row = strategy.row();
+    (strategy.is_custom() && row.family == Family::LockFree).then_some(row.name)
 }
 
 /// Returns two numbers of units: those that the store confirmed although the ledger lacks them, and
