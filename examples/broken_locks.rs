@@ -8,6 +8,7 @@
 //! | `late-ttl` | `pitfalls` fails it |
 //! | `repaired-ttl` | `pitfalls` passes it: the flaw of `late-ttl` only delays the next buyer |
 //! | `no-ledger` | `oversell` fails it |
+//! | `opaque` | `/locks` and `pitfalls` cannot inspect it |
 
 use std::{process::ExitCode, sync::Arc};
 
@@ -17,10 +18,12 @@ use locklab_locks::{
     clients::{metrics::Op, redis::RedisClient},
     error::BackendError,
     lock::{
-        Attempt, Claim, Grant, ReleaseOutcome,
+        Attempt, Claim, Grant, Lock, ReleaseOutcome,
         safe::{KeyLockVariant, lock_key},
     },
+    name::Name,
     step::Step,
+    wait::Waitable,
 };
 use locklab_shop::{
     history::recorder::OrderRecorder,
@@ -42,6 +45,7 @@ fn main() -> Result<ExitCode, RegisterError> {
         Definition::redis_lock::<LateTtl<true>>("repaired-ttl", StrategyId::Naive)
             .expected(Expected::ExactWithinTtl),
         Definition::lock_free("no-ledger", StrategyId::Atomic, |_| Ok(Arc::new(NoLedger))),
+        Definition::lock("opaque", StrategyId::Safe, |_| Ok(Arc::new(Opaque))),
     ])?;
     Ok(locklab::program::run())
 }
@@ -130,5 +134,25 @@ struct NoLedger;
 impl LockFreeStrategy for NoLedger {
     async fn sell(&self, _: &Order, _: &dyn Stock, receipt: &mut Receipt, _: &mut OrderRecorder) {
         receipt.outcome = Outcome::Sold;
+    }
+}
+
+/// Grants every attempt, and implements only the required methods.
+struct Opaque;
+
+impl Waitable for Opaque {}
+
+#[async_trait]
+impl Lock for Opaque {
+    async fn attempt(&self, claim: &Claim) -> Result<Attempt, BackendError> {
+        Ok(Attempt::Granted(Grant::until(Instant::now() + claim.ttl)))
+    }
+
+    async fn release(&self, _: &Claim) -> Result<ReleaseOutcome, BackendError> {
+        Ok(ReleaseOutcome::Released)
+    }
+
+    async fn clear(&self, _: &Name) -> Result<(), BackendError> {
+        Ok(())
     }
 }

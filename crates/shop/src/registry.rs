@@ -47,11 +47,11 @@ impl fmt::Debug for RegisterError {
 pub fn register(custom: impl IntoIterator<Item = Definition>) -> Result<(), RegisterError> {
     let definitions = with_bundled(custom.into_iter().collect()).map_err(RegisterError)?;
     let added = definitions.iter().zip(COLOURS.iter().cycle()).map(|(definition, colour)| {
-        let Definition { row, mut details, is_custom, .. } = *definition;
+        let Definition { row, mut details, is_custom, has_own_layout, .. } = *definition;
         if details.colour.is_empty() {
             details.colour = colour;
         }
-        AddedStrategy { row, details, is_custom }
+        AddedStrategy { row, details, is_custom, has_own_layout }
     });
     if !strategy_key::set_added(added.collect()) {
         let reason = "the set of strategies is already in use. Call `register` only once, at the \

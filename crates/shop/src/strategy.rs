@@ -9,11 +9,11 @@ pub mod table;
 use std::fmt;
 use tokio::time::Duration;
 
-use strum::{Display, IntoStaticStr, VariantArray};
+use strum::{Display, IntoStaticStr};
 
 pub use self::id::StrategyId;
 use self::server::{Backend, Store};
-use locklab_locks::{lock::redlock, mistake::Mistake, step::Step};
+use locklab_locks::{lock::redlock, step::Step};
 
 /// A named concurrency control strategy: one row of the table.
 #[derive(Debug, Clone, Copy)]
@@ -116,14 +116,6 @@ impl Strategy {
     pub fn has_redis_lock(&self) -> bool {
         let places = [Backend::Redis, Backend::Redlock].map(<&str>::from);
         self.has_lock() && places.contains(&self.lock_place())
-    }
-
-    /// The mistakes that a purchase can make with this strategy's lock.
-    #[doc(hidden)]
-    pub fn mistakes(&self) -> impl Iterator<Item = Mistake> {
-        let is_redis_key = self.lock_place() == <&str>::from(Backend::Redis);
-        let mistakes = if self.has_lock() { Mistake::VARIANTS } else { &[] };
-        mistakes.iter().copied().filter(move |it| is_redis_key || *it != Mistake::GetThenSet)
     }
 
     /// Whether purchases keep the rows locked that they read.

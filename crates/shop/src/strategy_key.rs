@@ -15,19 +15,23 @@ use std::{
 };
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error};
+use strum::VariantArray;
 
 use crate::strategy::{
     Strategy, StrategyId,
     details::{self, Details},
     id::UnknownStrategy,
+    server::Backend,
     table::STRATEGIES,
 };
+use locklab_locks::mistake::Mistake;
 
 /// A strategy that [`StrategyId`] has no variant for.
 pub(crate) struct AddedStrategy {
     pub row: Strategy,
     pub details: Details,
     pub is_custom: bool,
+    pub has_own_layout: bool,
 }
 
 /// Fixed at first use, so that every map has a value for every key.
@@ -87,6 +91,11 @@ impl StrategyKey {
         row.has_lock() || self == StrategyId::Queue || row.locks_rows() && !self.is_custom()
     }
 
+    /// Whether its lock may be stored in any way, and so need not be the one that its base takes.
+    pub(crate) fn has_own_layout(self) -> bool {
+        self.added().is_some_and(|it| it.has_own_layout)
+    }
+
     #[inline]
     fn added(self) -> Option<&'static AddedStrategy> {
         self.index().checked_sub(STRATEGIES.len()).map(|index| &added()[index])
@@ -133,6 +142,15 @@ impl Strategy {
     #[expect(clippy::disallowed_fields, reason = "only for a row that has no key")]
     pub fn key(&self) -> StrategyKey {
         self.name.parse().unwrap_or_else(|_| self.id.into())
+    }
+
+    /// The mistakes that a purchase can make with this strategy's lock.
+    #[doc(hidden)]
+    pub fn mistakes(&self) -> impl Iterator<Item = Mistake> {
+        let is_redis_key =
+            self.lock_place() == <&str>::from(Backend::Redis) && !self.key().has_own_layout();
+        let mistakes = if self.has_lock() { Mistake::VARIANTS } else { &[] };
+        mistakes.iter().copied().filter(move |it| is_redis_key || *it != Mistake::GetThenSet)
     }
 }
 

@@ -4,6 +4,7 @@
 use clap::Parser;
 use locklab_cli::Cli;
 use reqwest::{Method, header::ACCEPT};
+use serde_json::json;
 
 use crate::support::{
     binary::{command_of, example, expect_report, list, measured, text},
@@ -159,6 +160,36 @@ async fn confirmed_sales_that_the_ledger_lacks_fail_the_report() {
     let load = ["--retry=none", "--runs=1", "--duration=50ms"];
     let (code, printed, _) = flawed(&[&["compare", "--lock=no-ledger"], &load[..]].concat()).await;
     assert!(code == 1 && printed.contains("The ledger lacks"), "{printed}");
+}
+
+#[tokio::test]
+async fn a_lock_can_do_only_what_it_implements() {
+    let server = Server::run(command_of(&example("broken_locks"), &[])).discard_log();
+    for strategy in list(&server.get("/strategies").await.json, "added") {
+        let name = strategy["name"].as_str().unwrap();
+        let is_offered = list(strategy, "mistakes").contains(&"get-then-set".into());
+        assert_eq!(is_offered, !["opaque", "no-ledger"].contains(&name), "{name}");
+    }
+    server.post("/purchase?lock=opaque&mistake=get-then-set").await.with_status(400);
+
+    let unseen = server.get("/locks?product=p").await.json["unseen"].take();
+    assert_eq!(unseen[0]["strategies"], json!(["opaque"]), "{unseen}");
+    assert!(!page(&server, "/locks?product=p").await.contains("No locks are held"));
+
+    let (code, printed, _) = flawed(&["pitfalls", "--part=missing-ttl", "--lock=opaque"]).await;
+    assert!(code == 2 && printed.contains("Implement `Lock::holders`"), "{printed}");
+}
+
+#[tokio::test]
+async fn a_page_does_not_explain_a_strategy_as_its_base() {
+    let folder = tempfile::tempdir().unwrap();
+    let path = folder.path().join("report.html");
+    for (lock, is_atomic) in [("--lock=one-script", false), ("--lock=atomic", true)] {
+        let flags = ["oversell", lock, "--concurrency=2", "--html", path.to_str().unwrap()];
+        assert!(measured(command_of(&example("own_strategies"), &flags)).await.status.success());
+        let page = std::fs::read_to_string(&path).unwrap();
+        assert_eq!(main_of(&page).to_lowercase().contains("atomic"), is_atomic, "{lock}");
+    }
 }
 
 #[tokio::test]

@@ -283,7 +283,7 @@ impl<'a> StrategyRace<'a> {
                 Some(mistake) => explanation::of_mistake(self, mistake, outcome),
                 None => explanation::of(self, outcome).to_owned(),
             },
-            None if self.is_stuck() => explanation::STUCK.to_owned(),
+            None if self.is_stuck() => explanation::stuck(self).to_owned(),
             None => {
                 let failed = self.part.checks.iter().find(|check| check.met != CheckResult::Yes);
                 failed.map_or_else(|| "Nothing was sold.".to_owned(), |it| sentence(&it.seen))

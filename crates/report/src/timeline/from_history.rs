@@ -56,6 +56,7 @@ pub fn timeline(
     let has_row_lock = is_lock_free && traces.iter().any(locks_rows);
     let (title, granted) = match (has_lock, has_row_lock) {
         (true, _) => ("Lock timeline", "holds the lock"),
+        _ if is_lock_free && traces.iter().any(is_custom) => ("Sales timeline", "buying"),
         (_, true) => ("Lock timeline", "holds the row lock"),
         _ if is_lock_free => (ATOMIC_TITLE, "atomic operation"),
         _ => (UNLOCKED_TITLE, "holds the lock"),
@@ -125,8 +126,15 @@ pub fn without_row_lock(mut timeline: Timeline) -> Timeline {
 
 /// Whether the order's only lock is a row lock.
 fn locks_rows(trace: &Trace<'_>) -> bool {
-    let strategy = trace.invoked().and_then(|(it, _)| it.origin.lock.parse::<StrategyKey>().ok());
-    strategy.is_some_and(|id| id.row().family == Family::LockFree && id.row().locks_rows())
+    strategy(trace).is_some_and(|id| id.row().family == Family::LockFree && id.row().locks_rows())
+}
+
+fn is_custom(trace: &Trace<'_>) -> bool {
+    strategy(trace).is_some_and(StrategyKey::is_custom)
+}
+
+fn strategy(trace: &Trace<'_>) -> Option<StrategyKey> {
+    trace.invoked()?.0.origin.lock.parse().ok()
 }
 
 /// Marks when an order began to wait for each of its leases or row locks. Omits waits that are too

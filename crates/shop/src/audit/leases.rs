@@ -116,7 +116,8 @@ fn describe_overlap(
 /// Where the lock of a lease is: leases of the same place keep each other out.
 fn lock_backend<'a>(lease: &HeldLease<'a>) -> &'a str {
     let lock = lease.origin.lock;
-    lock.parse::<StrategyKey>().map_or(lock, |id| id.row().lock_place())
+    let strategy = lock.parse::<StrategyKey>().ok().filter(|it| !it.has_own_layout());
+    strategy.map_or(lock, |it| it.row().lock_place())
 }
 
 /// Does the same as [`overlaps`] for the validity periods of leases, but only counts pairs of the

@@ -39,6 +39,7 @@ pub struct Definition {
     pub(super) details: Details,
     pub(super) constructor: Constructor,
     pub(super) is_custom: bool,
+    pub(super) has_own_layout: bool,
     pub(super) base: StrategyId,
 }
 
@@ -50,6 +51,7 @@ impl Definition {
         });
         definition.row.backend = Backend::Redis;
         definition.row.renews_leases = V::IS_RENEWED;
+        definition.has_own_layout = false;
         definition
     }
 
@@ -81,7 +83,7 @@ impl Definition {
             round_trips: 0,
             round_trips_needed: 0,
         };
-        Self { row, details, constructor, is_custom: true, base }
+        Self { row, details, constructor, is_custom: true, has_own_layout: true, base }
     }
 
     /// Sets its caption on pages and in reports, such as "Redis lock with UNLINK".

@@ -247,8 +247,20 @@ impl Shop {
             locks.held.extend(held);
             locks.unseen.extend(unseen);
         }
+        locks.unseen.extend(self.uninspectable());
         locks.held.sort_by(|one, other| one.lock.product.cmp(&other.lock.product));
         locks
+    }
+
+    /// The custom locks whose holders cannot be queried, if there are any.
+    fn uninspectable(&self) -> Option<LookupFailure> {
+        let opaque = self.strategies.entries().filter(|(id, strategy_impl)| {
+            let StrategyImpl::Lock(manager) = strategy_impl else { return false };
+            id.is_custom() && manager.lock().holders().is_none()
+        });
+        let strategies = Vec::from_iter(opaque.map(|(id, _)| id));
+        let reason = "`Lock::holders` is not implemented".to_owned();
+        (!strategies.is_empty()).then_some(LookupFailure { strategies, reason })
     }
 
     /// Groups the strategies by their locks. Leaves out locks whose holders cannot be queried.

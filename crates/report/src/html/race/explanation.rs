@@ -12,11 +12,18 @@ use locklab_shop::strategy::{Expected, Family};
 /// so their timelines do not show the cause.
 const EXPLAINED: [&str; 4] = ["oversell", "crash", "pause", "deadlock"];
 
-pub const STUCK: &str = "The first buyer was killed between `SETNX` and `PEXPIRE`. Its lock has no \
-    TTL, and blocks every buyer until someone deletes it.";
+pub fn stuck(raced: &StrategyRace<'_>) -> &'static str {
+    if raced.strategy.is_custom() {
+        return "The killed buyer's lock has no TTL, and still blocked the next buyer.";
+    }
+    "The first buyer was killed between `SETNX` and `PEXPIRE`. Its lock has no TTL, and blocks every \
+     buyer until someone deletes it."
+}
 
 pub fn of(raced: &StrategyRace<'_>, outcome: LockOutcome) -> &'static str {
     let cause = match outcome {
+        // The causes below describe the commands of built-in strategies.
+        _ if raced.strategy.is_custom() => None,
         _ if raced.scenario == "pitfalls" && raced.part.is_met() => Some(pitfall(raced)),
         _ if !EXPLAINED.contains(&raced.scenario) => None,
         LockOutcome::SoldTwice | LockOutcome::LostUpdates => failure(raced),

@@ -174,6 +174,7 @@ impl Lesson {
                 Some("a strategy that can sell several products in one purchase")
             }
             Self::Retries | Self::Mistake if !row.has_lock() => Some("a lock"),
+            Self::Transaction if row.key().is_custom() => Some("a built-in row lock"),
             Self::Transaction if row.family != Family::LockFree || !row.locks_rows() => {
                 Some("a strategy whose only lock is a row lock")
             }

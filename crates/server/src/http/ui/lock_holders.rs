@@ -4,7 +4,7 @@ use maud::{Markup, html};
 
 use crate::http::ui::{self, Page, race};
 use locklab_locks::lock::holders::Expiry;
-use locklab_report::counted;
+use locklab_report::{counted, html::prose};
 use locklab_shop::{
     product::Product,
     shop::lock_holders::{HeldLock, HolderKind, ListedLock, LockListing, LookupFailure},
@@ -86,7 +86,7 @@ pub fn table(locks: &LockListing) -> Markup {
         div #locks {
             @if held.is_empty() {
                 div.empty {
-                    strong { "No locks are held" }
+                    strong { @if unseen.is_empty() { "No locks are held" } @else { "No locks were found" } }
                     p {
                         @if *products == 0 { "No product has been requested yet." }
                         @else { "Most locks are held for only a few milliseconds." }
@@ -102,7 +102,7 @@ pub fn table(locks: &LockListing) -> Markup {
             }
             @for LookupFailure { strategies, reason } in unseen {
                 p.status.not-passed {
-                    span { "Cannot read the locks of " (names(strategies)) ": " (reason) }
+                    span { "Cannot read the locks of " (names(strategies)) ": " (prose(reason)) }
                 }
             }
             @if *products > 0 {

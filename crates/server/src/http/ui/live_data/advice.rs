@@ -6,6 +6,8 @@ use locklab_shop::strategy::{Strategy, server::Store};
 pub fn expiry(strategy: &Strategy) -> &'static str {
     let rejects_stale_writes = strategy.has_fencing_token() || strategy.locks_rows();
     match (strategy.renews_leases, rejects_stale_writes) {
+        // Whether it renews its lease or issues fencing tokens is up to its code.
+        _ if strategy.key().is_custom() => "Raise the TTL, or shorten the work.",
         (false, false) if strategy.store == Store::Postgres => {
             "This strategy is correct only within its TTL. Raise the TTL, or use \
              `lock=postgres-row`, whose row lock cannot expire before the write."
