@@ -202,7 +202,8 @@ impl AdviseOptions {
         let others = [
             flag("backend")
                 .help(
-                    "Which backend do you already run? Separate several with commas [default: any]",
+                    "Which backend do you already run? Separate several with commas [default: \
+                     the one that has your data, or else any]",
                 )
                 .value_name("ANSWER")
                 .value_parser(value_parser!(Runs))

@@ -67,7 +67,8 @@ fn assessment(case: &Case, row: &Strategy) -> Fit {
         };
     }
     if let Some(missing) = missing_backend(case, row) {
-        return Err(format!("--backend does not list {}.", <&str>::from(missing)));
+        let missing = <&str>::from(missing);
+        return Err(format!("It needs {missing}. If you run that too, add it with --backend."));
     }
     match row.family {
         Family::LockFree => without_lease(case, row).map(str::to_owned).map_err(str::to_owned),

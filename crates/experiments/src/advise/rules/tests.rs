@@ -176,7 +176,10 @@ fn only_available_backends_fit() {
     let case = Case { servers: vec![Backend::Postgres], ..case(Change::Row, DoubleSale::Costly) };
     let postgres = vec!["postgres-atomic", "postgres-row", "postgres-optimistic"];
     assert_eq!(fitting(&case), (postgres, vec![]));
-    assert_eq!(rejection(&case, "layered"), "--backend does not list redis.");
+    assert_eq!(
+        rejection(&case, "layered"),
+        "It needs redis. If you run that too, add it with --backend."
+    );
     let unlisted = Case { servers: vec![Backend::Redis], ..case };
     assert_eq!(fitting(&unlisted).0[0], "postgres-atomic", "a row implies a database");
     let etcd = Case { servers: vec![Backend::Etcd], change: Change::Outside, ..case };
