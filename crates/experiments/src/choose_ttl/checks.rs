@@ -256,17 +256,19 @@ fn compare(samples: &Samples, (label, ttl, trial): &Candidate, part: &mut Part) 
     let violated = trial.violated();
     let final_state = Proportion { k: violated as u64, n: trial.purchases.len() as u64 };
     let allowed = allowed(samples, *ttl, &trial.purchases);
-    let range = range(allowed);
+    let (min, max) = Proportion::plausible(final_state.n, allowed, STRICT_ALPHA);
+    let range = range((min, max));
     let observed = format!("{violated} of {}", final_state.n);
     part.check(
         format!("a TTL of {ttl:?} ({label}) is violated as often as predicted"),
         format!(
-            "the predicted violation rate was {predicted}. With backend latency, the expected \
-             range was {range}. {observed} purchases ({}) exceeded the TTL. Units oversold: {}",
+            "the predicted violation rate was {predicted}. With backend latency and sampling \
+             error, the expected range was {range}. {observed} purchases ({}) exceeded the TTL. \
+             Units oversold: {}",
             percent(final_state.ratio()),
             trial.oversold
         ),
-        final_state.n > 0 && final_state.is_plausible(allowed, STRICT_ALPHA),
+        (min..=max).contains(&final_state.ratio()),
     );
     part.evidence.push(json!(trial));
     let sold = format!("{} of {}", trial.sold, trial.units);
@@ -353,6 +355,29 @@ fn rounded(ratio: f64, round: fn(f64) -> f64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    /// Half of the work exceeds the TTL, so a small test may see anything around 50%.
+    #[test]
+    fn the_printed_range_decides_the_check() {
+        let works = vec![1.0, 9.0];
+        let lock = StrategyKey::default();
+        let samples = Samples { lock, holds: works.clone(), works, are_given: true, risk: 0.01 };
+        for violations in 0..=20 {
+            let purchase = |index| TimedPurchase {
+                work_ms: 1.0,
+                held_ms: 1.0,
+                outcome: Outcome::Sold,
+                violated: index < violations,
+            };
+            let trial =
+                TtlTrial { purchases: (0..20).map(purchase).collect(), ..TtlTrial::default() };
+            let mut part = Part::default();
+            let row = compare(&samples, &("p50", ttl(5.0), Some(trial)), &mut part);
+            assert_eq!(row[2], "10.0% to 90.0%");
+            let is_met = part.checks[0].met == locklab_report::CheckResult::Yes;
+            assert_eq!(is_met, (2..=18).contains(&violations), "{violations}");
+        }
+    }
 
     #[test]
     fn bounds_are_rounded_outward() {

@@ -38,11 +38,14 @@ impl Proportion {
         self.bounds(if is_one_sided { alpha } else { alpha / 2.0 })
     }
 
-    /// Whether this share is compatible with any probability from `low` to `high`. It is not if a
-    /// result so far off has a probability below `alpha`.
-    pub fn is_plausible(self, (low, high): (f64, f64), alpha: f64) -> bool {
-        let (min, max) = self.bounds(alpha / 2.0);
-        min <= high && max >= low
+    /// The lowest and the highest share of `n` samples that are compatible with any probability
+    /// from `low` to `high`. A result further off has a probability below `alpha`.
+    pub fn plausible(n: u64, (low, high): (f64, f64), alpha: f64) -> (f64, f64) {
+        let all = Vec::from_iter((0..=n).map(|k| Self { k, n }));
+        let first = all.partition_point(|it| it.bounds(alpha / 2.0).1 < low);
+        let end = all.partition_point(|it| it.bounds(alpha / 2.0).0 <= high);
+        let share = |k: usize| k as f64 / n.max(1) as f64;
+        (share(first), share(end.saturating_sub(1)))
     }
 
     /// The probabilities at which the upper and the lower binomial tail of `k` equal `alpha`. Both
@@ -102,7 +105,10 @@ mod tests {
 
     #[test]
     fn improbable_share_is_implausible() {
-        let plausible = |k, range| Proportion { k, n: 100 }.is_plausible(range, 1e-4);
+        let plausible = |k, range| {
+            let (min, max) = Proportion::plausible(100, range, 1e-4);
+            (min..=max).contains(&Proportion { k, n: 100 }.ratio())
+        };
         assert!(plausible(50, (0.5, 0.5)) && plausible(66, (0.5, 0.5)));
         assert!(!plausible(75, (0.5, 0.5)) && !plausible(25, (0.5, 0.5)));
         assert!(
