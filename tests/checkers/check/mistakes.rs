@@ -60,7 +60,8 @@ planted! {
     waiters_share_token: "late-release", "also after waiting";
     exhaustive_waiter_sets_no_ttl: "crash", "Set the TTL in the command";
     deletes_keys_without_ttl: "handover", "only if you acquired it";
-    releases_before_write: "early-release", "only after the write";
+    releases_before_write: "early-release", "until the write has completed";
+    exhaustive_renews_with_zero: "early-release", "Renew with the full TTL";
 }
 
 /// The mistake shows only after a wait. The search ends that wait as soon as the worker acts, so

@@ -283,7 +283,7 @@ impl<'a> Record<'a> {
         };
         if let Some((section, step)) = group.iter().find_map(|it| Some((it, it.early_release?))) {
             let detail = format!(
-                "{}'s {} gave up the lock before its write, and {result}",
+                "{}'s {} gave up the lock or cut its TTL before its write, and {result}",
                 section.worker.name, step.name
             );
             let at = section.worker.wrote.map_or(at, |wrote| wrote.max(at));

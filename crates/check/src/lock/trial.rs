@@ -103,8 +103,8 @@ impl Trial {
             }
             Self::LateRenewal => "Renew in one Lua script that first compares the token.",
             Self::EarlyRelease => {
-                "Release only after the write has completed: await the work, and commit inside \
-                 the lock."
+                "Hold the lock until the write has completed: await the work, and commit inside \
+                 the lock. Renew with the full TTL, in the right unit."
             }
             Self::LostReply => "After an acquire with an unknown result, release by token.",
             Self::Slow => "Renew the lease while working, or use fencing tokens.",
