@@ -190,7 +190,7 @@ async fn run_buyers(
         harness.reset_stock(product, args.processes.into(), lock).await?;
     }
     let plans = shuffled(args.processes, seed, |buyer| plan(args, lock, &products, buyer));
-    let entries = race::run(harness, plans, args.processes).await?;
+    let entries = race::run(harness, plans, args.processes).await?.entries;
     let mut all = Vec::new();
     for product in &products {
         all.push(FinalState::of(&harness.lab, product, lock).await?);

@@ -3,7 +3,10 @@
 
 mod buyer_names;
 
-use std::io::{self, Write};
+use std::{
+    cell::RefCell,
+    io::{self, Write},
+};
 
 use serde_json::json;
 
@@ -30,6 +33,10 @@ use locklab_shop::{outcome::Outcome, strategy::Family, strategy_key::StrategyKey
 
 const SKIP_ROW_LOCK: Fault = Fault { action: Action::Skip, step: Step::LockRow };
 
+/// For each run so far, the share of its purchases that were contended. `None` under a strategy
+/// that makes no purchase wait.
+type Contention = RefCell<Vec<Option<f64>>>;
+
 pub async fn run(context: &RunContext, args: &OversellArgs) -> Result<Report, ScenarioError> {
     let locks = args.strategies(&context.config);
     let has_row_lock = |id: &StrategyKey| {
@@ -46,8 +53,9 @@ pub async fn run(context: &RunContext, args: &OversellArgs) -> Result<Report, Sc
         output::check_output(path)?;
     }
     let settings = ("oversell", args.concurrency, Some(args.run.seed));
+    let contention = Contention::default();
     let show = async |harness: &Harness, lock, progress: &Progress| {
-        sell(harness, args, lock, progress).await
+        sell(harness, args, lock, progress, &contention).await
     };
     let mut report = context.run_per_strategy(settings, &locks, show).await?;
     if let Some(path) = &args.output {
@@ -67,7 +75,7 @@ pub async fn run(context: &RunContext, args: &OversellArgs) -> Result<Report, Sc
              purpose, add --expect={expect}."
         ));
     }
-    report.parts.push(comparison(&report.runs.0, locks.len()));
+    report.parts.push(comparison(&report.runs.0, &contention.into_inner(), locks.len()));
     Ok(report)
 }
 
@@ -88,6 +96,7 @@ async fn sell(
     args: &OversellArgs,
     lock: StrategyKey,
     progress: &Progress,
+    contention: &Contention,
 ) -> (Part, Vec<Run>) {
     let OversellArgs { stock: units, concurrency: buyers, processes, delay: work, ttl, .. } = *args;
     let retry = RetryOptions { policy: args.retry, ..RetryOptions::default() };
@@ -129,8 +138,11 @@ async fn sell(
         let seed = args.run.seed.wrapping_add(u64::from(number) - 1);
         let mut names = BuyerNames::new();
         let mut drawn = None;
+        let mut contended = 0;
         let raced = run_until_conclusive(&race, guarantee, async |races| {
-            let (entries, final_state) = race.run_with(harness, seed, faults.as_slice()).await?;
+            let (purchases, final_state) = race.run_with(harness, seed, faults.as_slice()).await?;
+            let entries = purchases.entries;
+            contended = purchases.contended;
             (names, drawn) = name_buyers(&entries, &final_state);
             let conditions = json!({
                 "run": number, "race": races, "lock": name, "skip_row_lock": args.skip_row_lock,
@@ -149,6 +161,8 @@ async fn sell(
         if timeline.is_none() || is_first_oversold {
             timeline = drawn;
         }
+        let has_waiters = lock.has_waiters() && !args.skip_row_lock;
+        contention.borrow_mut().push(has_waiters.then(|| contended as f64 / f64::from(buyers)));
         let run = final_state.run(entries);
         runs.push(Run { run: number, races, processes, retry: args.retry.name(), ..run });
     }
@@ -182,10 +196,10 @@ fn print_entries(entries: &[RunEntry], names: &BuyerNames) {
     }
 }
 
-fn comparison(runs: &[Run], strategies: usize) -> Part {
+fn comparison(runs: &[Run], contention: &[Option<f64>], strategies: usize) -> Part {
     let mut part = Part::new("Results by strategy");
     let columns = ["strategy", "requests", "sold", "sold out", "busy", "other", "contention", "ms"];
-    let outcome_row = |run: &Run| {
+    let outcome_row = |(run, contention): (&Run, &Option<f64>)| {
         let sold_out = run.count(Outcome::SoldOut);
         let busy = run.count(Outcome::Busy);
         vec![
@@ -195,11 +209,17 @@ fn comparison(runs: &[Run], strategies: usize) -> Part {
             sold_out.to_string(),
             busy.to_string(),
             (run.failures - sold_out - busy).to_string(),
-            format!("{:.0} %", run.contention_rate * 100.0),
+            contention.map_or_else(|| "–".to_owned(), |it| format!("{:.0} %", it * 100.0)),
             format!("{:.1}", run.duration_ms),
         ]
     };
-    part.table("Purchase outcomes", &columns, runs.iter().map(outcome_row).collect());
+    let mut title = "Purchase outcomes. Contention is the share of purchases that found the lock \
+        held, or waited behind another purchase"
+        .to_owned();
+    if runs.iter().any(|run| run.processes > 1) {
+        title += ". With several processes, it can be a lower bound";
+    }
+    part.table(title, &columns, runs.iter().zip(contention).map(outcome_row).collect());
     let columns = ["strategy", "stock", "sold", "left", "oversold", "lost updates"];
     let counted = |run: &Run| {
         let units =

@@ -37,7 +37,8 @@ pub struct Run {
     pub units_oversold: i64,
     /// Units that were sold and that the stock still has, because a write overwrote their sale.
     pub lost_updates: i64,
-    /// The fraction of purchases that did not get the lock, from 0 to 1.
+    /// The fraction of purchases that gave up on the lock, from 0 to 1. Unlike contention, it
+    /// leaves out those that waited and then got the lock.
     pub contention_rate: f64,
     /// From the start of the first purchase to the end of the last.
     pub duration_ms: f64,

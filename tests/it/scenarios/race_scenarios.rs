@@ -50,6 +50,33 @@ fn checks(report: &Value) -> impl Iterator<Item = &Value> {
     list(report, "parts").iter().flat_map(|part| list(part, "checks"))
 }
 
+/// The column `contention` of a race for one unit, whose first buyer works while nine arrive.
+async fn contention(flags: &[&str]) -> Value {
+    let race = ["oversell", "--concurrency=10", "--work=1s", "--ttl=60s"];
+    let (_, report) = report(&[&race, flags].concat()).await;
+    let table = &list(&report, "parts").last().unwrap()["tables"][0];
+    assert_eq!(table["column_ids"][6], "contention");
+    table["rows"][0][6].clone()
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn one_holder_and_nine_waiters_are_90_percent_contention() {
+    let _cpu = reserve(Share::Core).await;
+    for flags in [
+        &["--lock=safe", "--retry=none"][..],
+        &["--lock=safe", "--retry=jitter"],
+        &["--lock=safe", "--retry=fifo"],
+        &["--lock=safe", "--retry=jitter", "--processes=3"],
+        &["--lock=etcd", "--retry=notify"],
+        &["--lock=postgres-row"],
+    ] {
+        assert_eq!(contention(flags).await, "90 %", "{flags:?}");
+    }
+    assert_eq!(contention(&["--lock=atomic"]).await, "–");
+}
+
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]

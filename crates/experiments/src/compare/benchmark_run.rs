@@ -142,7 +142,7 @@ impl Cell {
         });
         let (entries, cpu_times) = if load.processes <= 1 {
             let before = self.cpu_times(&harness.lab, None);
-            let entries = race::run(harness, plans, 1).await?;
+            let entries = race::run(harness, plans, 1).await?.entries;
             (entries, since(before, self.cpu_times(&harness.lab, None)))
         } else {
             // The first purchases of new processes make connections, and are not counted.
@@ -151,7 +151,7 @@ impl Cell {
             processes.race().await?;
             processes.assign(spread(plans, load.processes)).await?;
             let before = self.cpu_times(&harness.lab, Some(&processes));
-            let entries = processes.race().await?;
+            let entries = processes.race().await?.entries;
             let after = self.cpu_times(&harness.lab, Some(&processes));
             processes.end().await?;
             (entries, since(before, after))

@@ -31,7 +31,7 @@ async fn run_buyers(
     let retry = RetryOptions::default();
     let holder = Plan::new(0, race.lock, Order { patience: retry, ..race.order(&product) });
     let next = Plan { after: ARRIVAL_DELAY, ..Plan::new(1, race.lock, race.order(&product)) };
-    let entries = race::run(harness, vec![holder, next], race.processes).await?;
+    let entries = race::run(harness, vec![holder, next], race.processes).await?.entries;
     let final_state = FinalState::of(&harness.lab, &product, race.lock).await?;
     Ok((entries, final_state))
 }

@@ -63,7 +63,7 @@ impl Holder {
 
     /// Waits until the purchase has ended, and returns its result.
     pub async fn entry(mut self) -> Result<RunEntry, ScenarioError> {
-        let entries = self.processes.entries().await?;
+        let entries = self.processes.purchases().await?.entries;
         self.processes.end().await?;
         single_entry(entries, "the holder")
     }
@@ -84,8 +84,10 @@ pub async fn buy(harness: &Harness, plan: Plan) -> Result<RunEntry, ScenarioErro
     settings::note(plan.buyer, &plan.order);
     let shop = harness.lab.shop();
     let faults = harness.lab.faults();
-    let entry =
-        single_entry(worker_process::buy(shop, faults, plan, Instant::now()).await, "a purchase")?;
+    let entry = single_entry(
+        worker_process::buy(shop, faults, plan, Instant::now()).await.entries,
+        "a purchase",
+    )?;
     if entry.outcome.is_decided() {
         return Ok(entry);
     }

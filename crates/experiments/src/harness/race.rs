@@ -14,6 +14,7 @@ use tokio::{
 use self::{
     buyer_plan::{Plan, shuffled, spread},
     worker_pool::{START_DELAY, WorkerPool},
+    worker_process::Purchases,
 };
 use super::settings;
 use crate::{FinalState, Harness, ScenarioError};
@@ -85,7 +86,8 @@ impl Race {
         harness: &Harness,
         seed: u64,
     ) -> Result<(Vec<RunEntry>, FinalState), ScenarioError> {
-        self.run_with(harness, seed, &[]).await
+        let (purchases, final_state) = self.run_with(harness, seed, &[]).await?;
+        Ok((purchases.entries, final_state))
     }
 
     /// Like [`Self::run`], with these faults in every purchase.
@@ -94,7 +96,7 @@ impl Race {
         harness: &Harness,
         seed: u64,
         faults: &[Fault],
-    ) -> Result<(Vec<RunEntry>, FinalState), ScenarioError> {
+    ) -> Result<(Purchases, FinalState), ScenarioError> {
         let product = harness.create_product(self.scenario, self.lock, self.units).await?;
         let plan = |buyer| Plan {
             faults: faults.to_vec(),
@@ -102,9 +104,9 @@ impl Race {
             ..Plan::new(buyer, self.lock, self.order(&product))
         };
         let plans = shuffled(self.buyers, seed, plan);
-        let entries = run(harness, plans, self.processes).await?;
+        let purchases = run(harness, plans, self.processes).await?;
         let final_state = FinalState::of(&harness.lab, &product, self.lock).await?;
-        Ok((entries, final_state))
+        Ok((purchases, final_state))
     }
 }
 
@@ -124,8 +126,8 @@ pub async fn run(
     harness: &Harness,
     plans: Vec<Plan>,
     processes: u32,
-) -> Result<Vec<RunEntry>, ScenarioError> {
-    let mut entries = if processes <= 1 {
+) -> Result<Purchases, ScenarioError> {
+    let mut purchases = if processes <= 1 {
         let start = Instant::now() + START_DELAY;
         // Dropping the set aborts the buyers.
         let mut buyers = JoinSet::new();
@@ -135,19 +137,19 @@ pub async fn run(
             let metrics = Arc::clone(harness.lab.faults());
             buyers.spawn(async move { worker_process::buy(&shop, &metrics, plan, start).await });
         }
-        let mut entries = Vec::new();
+        let mut all = Purchases::default();
         while let Some(bought) = buyers.join_next().await {
-            entries.extend(bought.map_err(io::Error::other)?);
+            all.add(bought.map_err(io::Error::other)?);
         }
-        entries
+        all
     } else {
         let mut buyer_processes = WorkerPool::start(harness, spread(plans, processes)).await?;
-        let entries = buyer_processes.race().await?;
+        let all = buyer_processes.race().await?;
         buyer_processes.end().await?;
-        entries
+        all
     };
-    entries.sort_by_key(|entry| (entry.buyer, entry.began_ns));
-    Ok(entries)
+    purchases.entries.sort_by_key(|entry| (entry.buyer, entry.began_ns));
+    Ok(purchases)
 }
 
 #[cfg(test)]

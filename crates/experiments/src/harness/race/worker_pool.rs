@@ -16,10 +16,9 @@ use tokio::{
 
 use super::{
     buyer_plan::Plan,
-    worker_process::{WorkerCommand, WorkerEvent},
+    worker_process::{Purchases, WorkerCommand, WorkerEvent},
 };
 use crate::{AGAIN, Harness, ScenarioError, harness::settings};
-use locklab_report::RunEntry;
 use locklab_shop::measure::{clock, proc};
 
 /// The message timeout: several times what the slowest lock needs to become free.
@@ -129,9 +128,9 @@ impl WorkerPool {
     }
 
     /// Makes all buyers start at the same instant, and waits for their purchases.
-    pub async fn race(&mut self) -> Result<Vec<RunEntry>, ScenarioError> {
+    pub async fn race(&mut self) -> Result<Purchases, ScenarioError> {
         self.release().await?;
-        self.entries().await
+        self.purchases().await
     }
 
     /// Sends a message to a process, in one line.
@@ -184,7 +183,7 @@ impl WorkerPool {
     pub async fn wait_until_paused(&mut self) -> Result<(), ScenarioError> {
         let on_event = |_, event| match event {
             WorkerEvent::Standing => Some(Ok(())),
-            WorkerEvent::Ended(entries) => Some(Err(entries)),
+            WorkerEvent::Ended(purchases) => Some(Err(purchases.entries)),
             WorkerEvent::Ready | WorkerEvent::Career { .. } => None,
         };
         self.until("the holder is paused", on_event).await?.map_err(|entries| {
@@ -196,18 +195,18 @@ impl WorkerPool {
     }
 
     /// Waits until every buyer has finished, and returns all purchases.
-    pub async fn entries(&mut self) -> Result<Vec<RunEntry>, ScenarioError> {
-        let mut entries = Vec::new();
+    pub async fn purchases(&mut self) -> Result<Purchases, ScenarioError> {
+        let mut all = Purchases::default();
         let mut pending = std::mem::take(&mut self.pending);
         let have_ended = |_, event| {
-            if let WorkerEvent::Ended(worker_entries) = event {
-                entries.extend(worker_entries);
+            if let WorkerEvent::Ended(purchases) = event {
+                all.add(purchases);
                 pending -= 1;
             }
             (pending == 0).then_some(())
         };
         self.until("all purchases finish", have_ended).await?;
-        Ok(entries)
+        Ok(all)
     }
 
     /// The ids of the processes, by their numbers.

@@ -57,13 +57,28 @@ pub enum WorkerEvent {
     /// A buyer is paused by an injected fault.
     Standing,
     /// A buyer has ended, with these purchases.
-    Ended(Vec<RunEntry>),
+    Ended(Purchases),
     /// A leadership event of a candidate or leader.
     Career {
         /// The time, in nanoseconds by the machine's clock.
         at_ns: u64,
         career: LeaderEvent,
     },
+}
+
+/// The purchases of one buyer, or of several.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub struct Purchases {
+    pub entries: Vec<RunEntry>,
+    /// How many of them found the lock held, or waited behind another purchase.
+    pub contended: usize,
+}
+
+impl Purchases {
+    pub fn add(&mut self, other: Self) {
+        self.entries.extend(other.entries);
+        self.contended += other.contended;
+    }
 }
 
 /// Runs plans until standard input closes.
@@ -148,18 +163,19 @@ pub async fn buy(
     metrics: &Arc<FaultMetrics>,
     plan: Plan,
     start: Instant,
-) -> Vec<RunEntry> {
+) -> Purchases {
     let Plan { buyer, strategy, mut order, faults, mistake, after, until, .. } = plan;
     let deadline = start + until.unwrap_or_default();
-    let mut entries = Vec::new();
+    let mut purchases = Purchases::default();
     time::sleep_until(start + after).await;
     loop {
         order.faults = Faults::with_mistake(faults.clone(), mistake, Arc::clone(metrics));
         let began_ns = clock::now_ns();
-        let receipt = shop.purchase_under(strategy, &order).await;
-        entries.push(RunEntry::new(buyer, &order, &receipt, began_ns, clock::now_ns()));
+        let (receipt, is_contended) = shop.purchase_with_contention(strategy, &order).await;
+        purchases.entries.push(RunEntry::new(buyer, &order, &receipt, began_ns, clock::now_ns()));
+        purchases.contended += usize::from(is_contended == Some(true));
         if Instant::now() >= deadline || receipt.outcome == Outcome::SoldOut {
-            return entries;
+            return purchases;
         }
         if receipt.outcome != Outcome::Sold {
             time::sleep(RETRY_DELAY).await;
