@@ -4,7 +4,7 @@ use std::{mem, pin::pin};
 
 use tokio::time::{self, Duration, Instant};
 
-use super::{RetryOptions, RetryOutcome, Waitable};
+use super::{RetryOptions, RetryOutcome, Waitable, pacing};
 use crate::{clients::subscription::Subscription, name::Name};
 
 /// The minimum interval between checks of the holder's remaining TTL.
@@ -21,7 +21,8 @@ const POLL_INTERVAL_MIN: Duration = Duration::from_millis(1);
 /// without a notification, or be followed by a shorter one. While the subscription's connection is
 /// down, that check runs every `base`.
 ///
-/// A notified waiter is not paced: it is the next holder, and each release wakes only one.
+/// A notified waiter has the priority of a holder: the lock is free until it has made its attempt,
+/// and each release wakes only one.
 ///
 /// # Cancellation
 /// Dropping the future drops the running `attempt`, and is as safe as dropping that. An unused
@@ -63,7 +64,9 @@ pub async fn on_release<T, E, F: Future<Output = Result<Option<T>, E>>>(
     loop {
         let mut release = pin!(subscription.notified());
         release.as_mut().enable();
+        let priority = (wakeup.is_unused && Instant::now() < deadline).then(pacing::prioritize);
         outcome = RetryOutcome { result: attempt().await, retries: outcome.retries + 1 };
+        drop(priority);
         // Whether this attempt won or lost, the current holder's release wakes the next waiter.
         // After an error, or a grant of a shared lock, there may be room for that waiter already,
         // so the wake-up is passed on.
@@ -296,6 +299,25 @@ mod tests {
         }
         let polls = polls.load(Ordering::Relaxed);
         assert!((10..WAITERS).contains(&polls), "{polls}");
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn only_a_notified_attempt_has_priority() {
+        let stub = Stub::held_for(None);
+        let retry_options = notify_options();
+        let name = Name::default();
+        let mut is_new_work = Vec::new();
+        let attempt = || {
+            is_new_work.push(pacing::is_new_work());
+            future::ready(Ok::<Option<()>, ()>(None))
+        };
+        let ticket = pacing::Pacer::new(pacing::PacerMetrics::noop()).admit().await;
+        let release = async {
+            time::sleep(SECOND).await;
+            stub.releases.notify_one();
+        };
+        tokio::join!(ticket.scope(on_release(&retry_options, &stub, &name, attempt)), release);
+        assert_eq!(is_new_work, [true, true, false, true], "the last is at the deadline");
     }
 
     /// Each holder outlasts its lease, so there are no notifications.
