@@ -33,8 +33,10 @@ fn every_histogram_covers_the_longest_request() {
             // A wait that times out ends just after its limit.
             "locklab_backend_request_duration_seconds" => (&SECONDS[..14], WAIT + 1.0),
             "locklab_pool_wait_seconds" => (&SECONDS[1..], WAIT + 1.0),
-            // This wait has no limit. At the default `wait`, its size no longer matters.
-            "locklab_scheduler_wait_seconds" => (&[][..], 10.0),
+            // These have no limit. At the default `wait`, their size no longer matters.
+            "locklab_scheduler_wait_seconds"
+            | "locklab_event_loop_lag_seconds"
+            | "locklab_lock_hold_lag_seconds" => (&[][..], 10.0),
             "locklab_lock_acquisition_retries" => (RETRIES, 1_000.0),
             // The shortest ttl is 1 ms.
             "locklab_lock_hold_ttl_ratio" => (RATIOS, PURCHASE * 1_000.0),

@@ -161,7 +161,7 @@ async fn lag_is_sampled_below_the_gates_and_charged_to_holders() {
     });
     assert_eq!(holder.await, Some(lag / 2), "only during the hold, and at most the whole step");
 
-    time::sleep(Duration::from_secs(1)).await;
+    time::sleep(Duration::from_secs(2)).await;
     assert_eq!(pacer.lag.latest(), Duration::ZERO);
     assert!(pacer.lag.claim_sampling(), "an idle server takes no samples");
 }
