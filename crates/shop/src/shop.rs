@@ -4,6 +4,7 @@
 //! write, release. Lock-free strategies implement the whole purchase themselves.
 
 mod acquire;
+mod attempt;
 mod attempt_limit;
 mod buyer_locks;
 pub mod contention;
@@ -27,7 +28,7 @@ pub(crate) mod wait_observer;
 
 use std::sync::Arc;
 
-use futures_util::{FutureExt, future::BoxFuture};
+use futures_util::future::BoxFuture;
 use tokio::{
     sync::Notify,
     time::{self, Duration, Instant},
@@ -200,7 +201,11 @@ impl Shop {
         strategy: StrategyKey,
         order: &'a Order,
     ) -> BoxFuture<'a, Receipt> {
-        Box::pin(self.purchase_with_contention(strategy, order).map(|(receipt, _)| receipt))
+        Box::pin(async move {
+            let observer = WaitObserver::new(strategy, order, &self.metrics);
+            let receipt = self.execute(strategy, order, &observer).await;
+            self.complete(strategy, order, receipt, observer.is_contended()).0
+        })
     }
 
     /// Like [`Self::purchase_under`], and also tells whether the purchase found its lock held or

@@ -2,15 +2,13 @@
 
 use std::pin::pin;
 
-use parking_lot::Mutex;
 use rand::RngExt;
 use tokio::time::{self, Duration, Instant};
 use tracing::{Instrument, Span};
 
 use super::{
-    attempt_limit,
-    fifo::{LeaseRequirements, QueuePermit, TransferableLease},
-    lock_scope,
+    attempt::{LastAttempt, LockRequest, NewLease},
+    fifo::{LeaseRequirements, QueuePermit},
     locked_purchase::LockedPurchase,
 };
 use crate::{
@@ -21,26 +19,16 @@ use crate::{
         span,
     },
     outcome::{Outcome, Violation},
-    product::{Item, Product},
-    shop::{locked_purchase::ItemLock, metrics::Attempted},
-    stock::ledger::Generation,
-    strategy_key::StrategyKey,
+    product::Item,
+    shop::locked_purchase::ItemLock,
 };
 use locklab_locks::{
     error::BackendError,
-    lease::{Acquired, Lease},
-    lock::{Group, Votes},
+    lock::Group,
     name::Name,
     step::Step,
     wait::{RetryOptions, RetryOutcome, RetryPolicy, pacing},
 };
-
-/// A lease that an order has just received.
-pub struct NewLease {
-    pub lease: TransferableLease,
-    /// When the order requested it, or took it over from the previous holder.
-    pub requested_at: Instant,
-}
 
 /// How all attempts to acquire one lock ended. `Ok(None)` means that the lock was busy.
 type Acquisition = RetryOutcome<NewLease, Failure>;
@@ -52,15 +40,6 @@ struct FifoWait {
     fifo_permit: Option<QueuePermit>,
     /// Set if the wait has ended the acquisition, with a handover or a timeout.
     acquisition: Option<Acquisition>,
-}
-
-/// What the lock service said about the last attempt, apart from granting it or not.
-#[derive(Default)]
-struct LastAttempt {
-    /// How the nodes of a quorum lock voted.
-    votes: Option<Votes>,
-    /// Why the attempt failed, if the cause was not another holder.
-    contention: Option<BackendError>,
 }
 
 impl LockedPurchase<'_> {
@@ -239,71 +218,13 @@ impl LockedPurchase<'_> {
         until: Instant,
         group: Option<&Group>,
     ) -> Acquisition {
-        let Self { strategy, order, manager, shop, stock, metrics, observer, .. } = *self;
-        let product = &order.items[item].product;
         let wait = until.saturating_duration_since(Instant::now());
-        let retry_options = RetryOptions { wait, ..order.patience.clone() };
-        let options = &order.lease_options();
-        let is_notified = matches!(retry_options.policy, RetryPolicy::Notify | RetryPolicy::Fifo);
-        let last_attempt = &Mutex::new(LastAttempt::default());
-        let attempt = |limit: Option<_>| async move {
-            let mut admitted = None;
-            // The SQL locks have an admission of their own for their queues.
-            let is_self_limited = limit.is_some() && manager.lock().shares_sessions();
-            if !is_self_limited && attempt_limit::applies_to(strategy) {
-                let admit = shop.attempt_limits[strategy].admit(
-                    strategy,
-                    order,
-                    limit.map(|_| name),
-                    until,
-                );
-                // Boxed, so that other purchases need no room for it.
-                admitted = Box::pin(admit).await.map_err(failed_at(Step::Acquire))?;
-                if admitted.is_none() {
-                    observer.set_contended();
-                    return Ok(None);
-                }
-            }
-            // Read before the lease is requested, at each attempt: see `Generation`.
-            let generation = open_generation(product, stock.generation(product).await)?;
-            let requested_at = Instant::now();
-            let scoped = lock_scope::scoped(manager, strategy, generation.lineage());
-            let manager = scoped.as_deref().unwrap_or(manager);
-            let acquired = loop {
-                let has_permit = admitted.as_ref().is_some_and(|it| it.permit.is_some());
-                let queue_limit = limit.filter(|_| !has_permit);
-                let acquired = manager.attempt_in(name, options, group, queue_limit).await;
-                let permit = admitted.as_mut().and_then(|it| it.permit.take());
-                if let (Some(permit), Ok(_)) = (permit, &acquired) {
-                    permit.replied();
-                }
-                let is_gone = order.patience.gone.is_cancelled();
-                let is_busy = matches!(acquired, Ok(Acquired::Busy | Acquired::Outvoted { .. }));
-                if is_busy && queue_limit.is_some() && is_gone {
-                    // A disconnect has ended the wait, which says nothing about the lock.
-                    return Ok(None);
-                }
-                if is_busy {
-                    observer.set_contended();
-                }
-                if !(is_busy && has_permit && limit.is_some() && !is_gone && Instant::now() < until)
-                {
-                    break acquired;
-                }
-            };
-            match acquired {
-                Err(error) if error.is_no_capacity() && limit.is_none() && is_notified => {
-                    // As an error, it passes a wake-up on to the next waiter.
-                    return Err(failed_at(Step::Acquire)(error));
-                }
-                Err(ref error) if error.is_no_capacity() => {}
-                _ => metrics.attempts[attempt_outcome(&acquired)].increment(1),
-            }
-            let lease = last_attempt.lock().update(strategy, order, acquired)?;
-            Ok(lease.map(|lease| NewLease::new(lease, generation, requested_at)))
-        };
-        let mut acquisition = manager.retry_until_acquired(name, &retry_options, attempt).await;
-        let LastAttempt { votes, contention } = std::mem::take(&mut *last_attempt.lock());
+        let retry_options = RetryOptions { wait, ..self.order.patience.clone() };
+        let request = LockRequest::new(self, item, name, until, group);
+        let attempt = |limit| request.attempt(limit);
+        let mut acquisition =
+            self.manager.retry_until_acquired(name, &retry_options, attempt).await;
+        let LastAttempt { votes, contention } = request.into_last_attempt();
         self.receipt.votes = votes;
         if let (Ok(None), Some(error)) = (&acquisition.result, contention) {
             acquisition.result = Err(failed_at(Step::Acquire)(error));
@@ -354,61 +275,6 @@ impl LockedPurchase<'_> {
     }
 }
 
-impl NewLease {
-    /// A lease that was granted just now.
-    pub fn new(lease: Box<Lease>, generation: Generation, requested_at: Instant) -> Self {
-        let granted = Instant::now();
-        Self {
-            lease: TransferableLease { generation, inner: lease, granted, hand_overs: 0 },
-            requested_at,
-        }
-    }
-}
-
-impl LastAttempt {
-    /// Takes the reply to an attempt, and returns its lease. After `Ok(None)`, the order may retry.
-    fn update(
-        &mut self,
-        strategy: StrategyKey,
-        order: &Order,
-        acquired: Result<Acquired, BackendError>,
-    ) -> Result<Option<Box<Lease>>, Failure> {
-        *self = match acquired {
-            Ok(Acquired::Lease(lease)) => {
-                *self = Self { votes: lease.votes(), contention: None };
-                return Ok(Some(lease));
-            }
-            Ok(Acquired::Outvoted { votes, .. }) => Self { votes: Some(votes), contention: None },
-            // Not for a cart, where a failure would rule out the retry of all its locks.
-            Ok(Acquired::Late) if order.items.len() == 1 => {
-                let backend = strategy.row().backend.into();
-                let cause = "the lease expired before it was granted. Send a longer ttl".into();
-                Self { votes: None, contention: Some(BackendError::Contended { backend, cause }) }
-            }
-            Ok(Acquired::Busy | Acquired::Late) => Self::default(),
-            Err(error @ BackendError::Contended { .. }) => {
-                Self { votes: None, contention: Some(error) }
-            }
-            Err(error) => return Err(failed_at(Step::Acquire)(error)),
-        };
-        Ok(None)
-    }
-}
-
-/// The generation in the store's reply. Fails unless the product is on sale.
-pub fn open_generation(
-    product: &Product,
-    reply: Result<Option<Generation>, BackendError>,
-) -> Result<Generation, Failure> {
-    match reply {
-        // A reset is in progress, and is about to free the lock.
-        Ok(Some(generation)) if generation.is_closed() => Err(Failure::Reset),
-        Ok(Some(generation)) => Ok(generation),
-        Ok(None) => Err(Failure::Absent(product.clone())),
-        Err(error) => Err(failed_at(Step::Read)(error)),
-    }
-}
-
 /// When the first lease expires, among those that are not renewed.
 fn earliest_expiry(held: &[ItemLock]) -> Option<Instant> {
     held.iter().filter_map(|held| held.lease.fixed_deadline()).min()
@@ -418,15 +284,4 @@ fn earliest_expiry(held: &[ItemLock]) -> Option<Instant> {
 #[must_use]
 pub fn is_past_deadline(held: &[ItemLock]) -> bool {
     held.iter().any(|held| held.lease.is_past_deadline())
-}
-
-fn attempt_outcome(acquired: &Result<Acquired, BackendError>) -> Attempted {
-    match acquired {
-        Ok(Acquired::Lease(lease)) if lease.degraded_reason().is_some() => Attempted::Error,
-        Ok(Acquired::Lease(_)) => Attempted::Acquired,
-        Ok(Acquired::Outvoted { is_split: true, .. }) => Attempted::Split,
-        Ok(Acquired::Busy | Acquired::Outvoted { .. }) => Attempted::Contended,
-        Ok(Acquired::Late) => Attempted::Late,
-        Err(error) => Attempted::of_error(error),
-    }
 }

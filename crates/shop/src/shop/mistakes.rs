@@ -12,7 +12,7 @@ use tracing::Instrument;
 
 use self::get_then_set::GetThenSet;
 use super::{
-    acquire::{NewLease, open_generation},
+    attempt::{NewLease, open_generation},
     critical_section::Locks,
     locked_purchase::{ItemLock, LockedPurchase},
 };

@@ -1,0 +1,208 @@
+//! One attempt to acquire a lock: its admission, its commands, and what its reply means.
+
+use parking_lot::Mutex;
+use tokio::time::Instant;
+
+use super::{
+    attempt_limit, fifo::TransferableLease, lock_scope, locked_purchase::LockedPurchase,
+    metrics::Attempted,
+};
+use crate::{
+    order::{
+        Order,
+        receipt::{Failure, failed_at},
+    },
+    product::Product,
+    stock::ledger::Generation,
+    strategy_key::StrategyKey,
+};
+use locklab_locks::{
+    error::BackendError,
+    lease::{Acquired, Lease, manager::LeaseOptions},
+    lock::{Group, Votes, WaitLimit},
+    name::Name,
+    step::Step,
+    wait::RetryPolicy,
+};
+
+/// A lease that an order has just received.
+pub struct NewLease {
+    pub lease: TransferableLease,
+    /// When the order requested it, or took it over from the previous holder.
+    pub requested_at: Instant,
+}
+
+/// What the lock service said about the last attempt, apart from granting it or not.
+#[derive(Default)]
+pub struct LastAttempt {
+    /// How the nodes of a quorum lock voted.
+    pub votes: Option<Votes>,
+    /// Why the attempt failed, if the cause was not another holder.
+    pub contention: Option<BackendError>,
+}
+
+/// What all attempts for one lock share.
+pub struct LockRequest<'a> {
+    purchase: &'a LockedPurchase<'a>,
+    product: &'a Product,
+    name: &'a Name,
+    until: Instant,
+    group: Option<&'a Group>,
+    options: LeaseOptions,
+    last_attempt: Mutex<LastAttempt>,
+}
+
+impl<'a> LockRequest<'a> {
+    /// A request for the lock `name`, which protects this item.
+    pub fn new(
+        purchase: &'a LockedPurchase<'a>,
+        item: usize,
+        name: &'a Name,
+        until: Instant,
+        group: Option<&'a Group>,
+    ) -> Self {
+        let product = &purchase.order.items[item].product;
+        let options = purchase.order.lease_options();
+        Self { purchase, product, name, until, group, options, last_attempt: Mutex::default() }
+    }
+
+    /// Makes one attempt. With `limit`, waits in the backend's queue. After `Ok(None)`, the order
+    /// may retry.
+    pub async fn attempt(&self, limit: Option<WaitLimit<'_>>) -> Result<Option<NewLease>, Failure> {
+        let LockedPurchase { strategy, order, manager, shop, stock, observer, .. } = *self.purchase;
+        let mut admitted = None;
+        // The SQL locks have an admission of their own for their queues.
+        let is_self_limited = limit.is_some() && manager.lock().shares_sessions();
+        if !is_self_limited && attempt_limit::applies_to(strategy) {
+            let queue = limit.map(|_| self.name);
+            let admit = shop.attempt_limits[strategy].admit(strategy, order, queue, self.until);
+            // Boxed, so that other purchases need no room for it.
+            admitted = Box::pin(admit).await.map_err(failed_at(Step::Acquire))?;
+            if admitted.is_none() {
+                observer.set_contended();
+                return Ok(None);
+            }
+        }
+        // Read before the lease is requested, at each attempt: see `Generation`.
+        let generation = open_generation(self.product, stock.generation(self.product).await)?;
+        let requested_at = Instant::now();
+        let scoped = lock_scope::scoped(manager, strategy, generation.lineage());
+        let manager = scoped.as_deref().unwrap_or(manager);
+        // An attempt that has a permit must not wait, so it joins the queue in a second pass.
+        let mut may_queue = admitted.as_ref().is_none_or(|it| it.permit.is_none());
+        let acquired = loop {
+            let queue_limit = limit.filter(|_| may_queue);
+            let acquired =
+                manager.attempt_in(self.name, &self.options, self.group, queue_limit).await;
+            let permit = admitted.as_mut().and_then(|it| it.permit.take());
+            if let (Some(permit), Ok(_)) = (permit, &acquired) {
+                permit.replied();
+            }
+            if !matches!(acquired, Ok(Acquired::Busy | Acquired::Outvoted { .. })) {
+                break acquired;
+            }
+            if queue_limit.is_some_and(|limit| limit.gone.is_cancelled()) {
+                // A disconnect has ended the wait, which says nothing about the lock.
+                return Ok(None);
+            }
+            observer.set_contended();
+            let can_wait =
+                |limit: WaitLimit<'_>| Instant::now() < limit.until && !limit.gone.is_cancelled();
+            if may_queue || !limit.is_some_and(can_wait) {
+                break acquired;
+            }
+            may_queue = true;
+        };
+        let lease = self.record(acquired)?;
+        Ok(lease.map(|lease| NewLease::new(lease, generation, requested_at)))
+    }
+
+    /// Counts an attempt, unless it was never sent, and returns its lease.
+    fn record(
+        &self,
+        acquired: Result<Acquired, BackendError>,
+    ) -> Result<Option<Box<Lease>>, Failure> {
+        let LockedPurchase { strategy, order, metrics, .. } = *self.purchase;
+        if !acquired.as_ref().is_err_and(BackendError::is_no_capacity) {
+            metrics.attempts[attempt_outcome(&acquired)].increment(1);
+        }
+        let is_notified = matches!(order.patience.policy, RetryPolicy::Notify | RetryPolicy::Fifo);
+        match acquired {
+            // `Ok(None)` would use up a wake-up, although the lock may be free.
+            Err(error) if is_notified && error.is_no_capacity() => {
+                Err(failed_at(Step::Acquire)(error))
+            }
+            acquired => self.last_attempt.lock().update(strategy, order, acquired),
+        }
+    }
+
+    pub fn into_last_attempt(self) -> LastAttempt {
+        self.last_attempt.into_inner()
+    }
+}
+
+impl NewLease {
+    /// A lease that was granted just now.
+    pub fn new(lease: Box<Lease>, generation: Generation, requested_at: Instant) -> Self {
+        let granted = Instant::now();
+        Self {
+            lease: TransferableLease { generation, inner: lease, granted, hand_overs: 0 },
+            requested_at,
+        }
+    }
+}
+
+impl LastAttempt {
+    /// Takes the reply to an attempt, and returns its lease. After `Ok(None)`, the order may retry.
+    fn update(
+        &mut self,
+        strategy: StrategyKey,
+        order: &Order,
+        acquired: Result<Acquired, BackendError>,
+    ) -> Result<Option<Box<Lease>>, Failure> {
+        *self = match acquired {
+            Ok(Acquired::Lease(lease)) => {
+                *self = Self { votes: lease.votes(), contention: None };
+                return Ok(Some(lease));
+            }
+            Ok(Acquired::Outvoted { votes, .. }) => Self { votes: Some(votes), contention: None },
+            // Not for a cart, where a failure would rule out the retry of all its locks.
+            Ok(Acquired::Late) if order.items.len() == 1 => {
+                let backend = strategy.row().backend.into();
+                let cause = "the lease expired before it was granted. Send a longer ttl".into();
+                Self { votes: None, contention: Some(BackendError::Contended { backend, cause }) }
+            }
+            Ok(Acquired::Busy | Acquired::Late) => Self::default(),
+            Err(error @ BackendError::Contended { .. }) => {
+                Self { votes: None, contention: Some(error) }
+            }
+            Err(error) => return Err(failed_at(Step::Acquire)(error)),
+        };
+        Ok(None)
+    }
+}
+
+/// The generation in the store's reply. Fails unless the product is on sale.
+pub fn open_generation(
+    product: &Product,
+    reply: Result<Option<Generation>, BackendError>,
+) -> Result<Generation, Failure> {
+    match reply {
+        // A reset is in progress, and is about to free the lock.
+        Ok(Some(generation)) if generation.is_closed() => Err(Failure::Reset),
+        Ok(Some(generation)) => Ok(generation),
+        Ok(None) => Err(Failure::Absent(product.clone())),
+        Err(error) => Err(failed_at(Step::Read)(error)),
+    }
+}
+
+fn attempt_outcome(acquired: &Result<Acquired, BackendError>) -> Attempted {
+    match acquired {
+        Ok(Acquired::Lease(lease)) if lease.degraded_reason().is_some() => Attempted::Error,
+        Ok(Acquired::Lease(_)) => Attempted::Acquired,
+        Ok(Acquired::Outvoted { is_split: true, .. }) => Attempted::Split,
+        Ok(Acquired::Busy | Acquired::Outvoted { .. }) => Attempted::Contended,
+        Ok(Acquired::Late) => Attempted::Late,
+        Err(error) => Attempted::of_error(error),
+    }
+}
