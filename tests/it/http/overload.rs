@@ -13,7 +13,9 @@ use tokio::{
 
 use crate::support::{
     binary::{command_of, locklab},
+    held_purchase::hold_at,
     locklab_server::Server,
+    metrics::total,
     polling::until,
     redis_server::Redis,
 };
@@ -90,6 +92,33 @@ async fn probes_are_answered_at_the_connection_limit() {
     .await;
     assert_eq!(status_of(&server, "/livez").await, StatusCode::OK);
     until("it is ready", async || status_of(&server, "/readyz").await == StatusCode::OK).await;
+
+    drop(busy);
+    until("every 503 was counted as shed", async || {
+        let metrics = server.get("/metrics").await.text;
+        let is_503 = |line: &&str| line.contains("_count{") && line.contains("code=\"503\"");
+        let responses = metrics.lines().filter(is_503).filter(|line| !line.contains("/readyz"));
+        let rejected: f64 = responses.map(|line| total(&format!("\n{line}"), "http_server")).sum();
+        rejected > 0.0 && total(&metrics, "locklab_requests_shed_total") >= rejected
+    })
+    .await;
+}
+
+/// Neither a 404 nor a 409 is an error of the server.
+#[tokio::test]
+async fn rejected_requests_are_not_purchases() {
+    let server = Server::start(&[]);
+    server.post("/purchase?product=absent").await.with_status(404);
+    server.reset("p", 1).await;
+    let held = format!("/purchase?product=p&ttl=60s&{}", hold_at("work"));
+    let repeat = async {
+        server.wait_for_paused(1).await;
+        server.post_with_key("/purchase?product=p&wait=0", "key").await.with_status(409);
+        server.end_pauses();
+    };
+    tokio::join!(server.post_with_key(&held, "key"), repeat).0.assert_outcome("sold");
+    server.post_with_key("/purchase?product=p&quantity=2", "key").await.with_status(422);
+    assert_eq!(total(&server.get("/metrics").await.text, "locklab_purchases_total"), 1.0);
 }
 
 #[tokio::test]

@@ -15,6 +15,7 @@ use tokio::task::JoinSet;
 
 use crate::support::{
     lock_harness::{LockHarness, TTL},
+    metrics::total,
     polling::until,
     sql_servers::Postgres,
     stock_driver::{StockDriver, product},
@@ -106,4 +107,33 @@ async fn oversized_record_batch_is_split() {
     let recorded = "SELECT CAST(COALESCE(SUM(recorded), 0) AS BIGINT) FROM locklab_histories";
     let has_all = async || postgres.fetch::<i64>(recorded).await == RECORDS;
     until("all of them are recorded", has_all).await;
+}
+
+/// Products without a slot cost no statement each, and those with one keep their records.
+#[tokio::test]
+async fn products_without_a_slot_are_skipped() {
+    let postgres = Postgres::shared().await;
+    let exporter = Exporter::default();
+    let database = postgres.open(&exporter).await.unwrap();
+    let it = StockDriver::new(Box::new(SqlStock::new(database.stock, 9)), Store::Postgres);
+    let names: Vec<_> = (10..40).map(|number| format!("p{number}")).collect();
+    for name in &names {
+        it.stock.reset(&product(name), 1).await.unwrap();
+    }
+    it.stock.record(&it.pending_records("p39", 1, None)).await.unwrap();
+    let others = "INSERT INTO locklab_histories (product, generation, recorded, added_ms) \
+                  SELECT CONCAT('h', n), 'g', 0, 0 FROM generate_series(1, 99) n; \
+                  UPDATE locklab_histories SET added_ms = 1e15";
+    postgres.run(others).await;
+    let statements = || total(&exporter.render(), "locklab_backend_request_duration_seconds_count");
+    let before = statements();
+    let records: Vec<_> = names.iter().flat_map(|name| it.pending_records(name, 1, None)).collect();
+    it.stock.record(&records).await.unwrap();
+    assert!(
+        (1.0..names.len() as f64).contains(&(statements() - before)),
+        "{}",
+        statements() - before
+    );
+    let recorded = "SELECT recorded FROM locklab_histories WHERE product = 'p39'";
+    assert_eq!(postgres.fetch::<i64>(recorded).await, 2);
 }
