@@ -211,9 +211,13 @@ bench-instructions: install-bench ## count the instructions and cache misses of 
 	$(BENCH_TOOLS)
 	benches/instructions target/$(PROFILE)/locklab
 
-bench-overload: install-backends install-bench build ## measure sales from 1 to 9,000 connections, for docs/overload.md
+bench-overload: install-bench build ## measure sales from 1 to 9,000 connections, for docs/overload.md
 	python3 benches/overload.py target/release/locklab >target/overload.md
 	cargo run --quiet --locked --bin fill docs/overload.md <target/overload.md
+
+overload-matrix: install-backends build ## load every strategy and retry policy with 64 and 3,000 clients. It resumes from target/overload-matrix.jsonl
+	python3 -B benches/overload_matrix.py target/release/locklab --results target/overload-matrix.jsonl >target/overload-matrix.md
+	cargo run --quiet --locked --bin fill docs/overload.md <target/overload-matrix.md
 
 bench-locks: install-backends install-bench ## compare the cost of the distributed locks
 	$(BENCH_TOOLS)
@@ -233,4 +237,4 @@ bench-scaling: install-backends ## find each strategy's bottleneck, and compare 
   test-client-cases test-kind-cases test-other-cases test-files case record-case test-current-cases test-nemesis \
   test-packages test-sql-parser lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check \
   test-image nemesis packages soak fuzz docs bench bench-real-bugs bench-instructions bench-locks bench-databases \
-  bench-overload bench-scaling test-release-features
+  bench-overload overload-matrix bench-scaling test-release-features

@@ -1,6 +1,6 @@
 """Measures sales from 1 to 9,000 connections, and prints the tables of docs/overload.md.
 
-python3 benches/overload.py LOCKLAB [curve|backends]...
+python3 benches/overload.py LOCKLAB
 
 It exits with 1 if a purchase was `unavailable`, or if sales fell below their bound. ROUNDS (3) and
 SECONDS_EACH (4) set the duration. It needs wrk, and 20,000 open files.
@@ -45,11 +45,8 @@ class Load:
 CURVE = [
     Load("safe", ratio_min=0.6),
     Load("safe", "retry=jitter", ratio_min=0.3),
+    Load("safe", products=1_000, ratio_min=0.6),
     Load("atomic", products=1_000, ratio_min=0.6),
-]
-BACKENDS = [
-    Load(lock, "retry=jitter")
-    for lock in ["redlock", "etcd", "zookeeper", "postgres-advisory", "postgres-row", "mysql-lock"]
 ]
 
 
@@ -57,6 +54,7 @@ BACKENDS = [
 class Sample:
     sales_per_second: float
     hold_ms: float
+    hold_lag_ms: float
     scheduler_wait_ms: float
     shed_per_second: float
     # Also counts the warm-up, and the disconnects at the end.
@@ -135,6 +133,7 @@ def measure(url: str, load: Load, connections: int) -> Sample:
     return Sample(
         sales_per_second=increase("units_sold_total") / seconds,
         hold_ms=mean_ms("lock_hold_seconds"),
+        hold_lag_ms=mean_ms("lock_hold_lag_seconds"),
         scheduler_wait_ms=mean_ms("scheduler_wait_seconds"),
         shed_per_second=increase("requests_shed_total") / seconds,
         unavailable=drained(url).total(unavailable) - initial.total(unavailable),
@@ -174,12 +173,15 @@ def ratios(samples: Samples, load: Load) -> list[float]:
 
 
 def curve_rows(samples: Samples) -> list[list[str]]:
-    rows = [["load", "connections", "sales/s", "hold, ms", "scheduler wait, ms", "shed/s"]]
+    rows = [["load", "connections", "sales/s", "hold, ms", "of which lag", "scheduler wait, ms"]]
+    rows[0].append("shed/s")
     for (load, count), rounds in samples.items():
         sales = median_with_range([sample.sales_per_second for sample in rounds])
-        hold = median(rounds, "hold_ms") if rounds[0].hold_ms else "no lock"
+        hold = [median(rounds, field) for field in ["hold_ms", "hold_lag_ms"]]
+        if not rounds[0].hold_ms:
+            hold = ["no lock", ""]
         others = [median(rounds, field) for field in ["scheduler_wait_ms", "shed_per_second"]]
-        rows.append([str(load) if count == 1 else "", f"{count:,}", sales, hold, *others])
+        rows.append([str(load) if count == 1 else "", f"{count:,}", sales, *hold, *others])
     return rows
 
 
@@ -192,16 +194,13 @@ def ratio_rows(samples: Samples) -> list[list[str]]:
     return rows
 
 
-def print_table(name: str, rows: list[list[str]], locklab: str) -> None:
+def print_table(name: str, rows: list[list[str]], method: str, locklab: str) -> None:
     """Prints a block that `fill` puts into the page."""
     version = subprocess.check_output([locklab, "--version"], text=True).strip()
     processors = re.findall(r"model name\s*: (.*)", Path("/proc/cpuinfo").read_text())
     machine = f"{os.cpu_count()} cores" + "".join(f" ({name})" for name in processors[:1])
     header, *body = (f"| {' | '.join(row)} |" for row in rows)
-    caption = (
-        f"*Medians (min\u2013max) of {ROUNDS} rounds of {SECONDS} s. "
-        f"{datetime.date.today()}: {version} on {machine}.*"
-    )
+    caption = f"*{method} {datetime.date.today()}: {version} on {machine}.*"
     print(f"<!-- measured: {name} -->", "", header, "|---" * len(rows[0]) + "|", sep="\n")
     print(*body, "", caption, "", "<!-- end -->", "", sep="\n", flush=True)
 
@@ -214,25 +213,16 @@ def failures(samples: Samples) -> Iterator[str]:
             yield f"{load}: the ratio of sales is below {load.ratio_min}"
 
 
-def main(locklab: str, parts: list[str]) -> str | None:
+def main(locklab: str) -> str | None:
     _, files_max = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (files_max, files_max))
-    samples: Samples = {}
-    if "curve" in parts:
-        with serve(locklab) as url:
-            samples |= measure_all(url, CURVE, CONNECTIONS)
-        print_table("curve", curve_rows(samples), locklab)
-        print_table("ratios", ratio_rows(samples), locklab)
-    if "backends" in parts:
-        with serve(locklab, "--embed", "all") as url:
-            backends = measure_all(url, BACKENDS, [FEW, MANY])
-        print_table("backends", ratio_rows(backends), locklab)
-        samples |= backends
+    with serve(locklab) as url:
+        samples = measure_all(url, CURVE, CONNECTIONS)
+    method = f"Medians (min\u2013max) of {ROUNDS} rounds of {SECONDS} s."
+    print_table("curve", curve_rows(samples), method, locklab)
+    print_table("ratios", ratio_rows(samples), method, locklab)
     return "\n".join(failures(samples)) or None
 
 
 if __name__ == "__main__":
-    PARTS = ["curve", "backends"]
-    if len(sys.argv) < 2 or not set(sys.argv[2:]) <= set(PARTS):
-        sys.exit(__doc__)
-    sys.exit(main(sys.argv[1], sys.argv[2:] or PARTS))
+    sys.exit(main(sys.argv[1]) if len(sys.argv) == 2 else __doc__)

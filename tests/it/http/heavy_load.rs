@@ -16,12 +16,12 @@ use tokio::{
 };
 
 use crate::support::{
-    binary::text,
+    binary::{locklab, text},
     cpu_budget::{Share, reserve},
     locklab_server::Server,
     metrics::total,
     redis_server::Redis,
-    repository::read,
+    repository::{read, root},
     timeouts::{DEADLINE, SHORT_REDIS_TIMEOUT, SHORT_TIMEOUT},
 };
 
@@ -109,4 +109,17 @@ async fn exhaustive_documented_load_generators_sell() {
         let audit = server.audit("default").await;
         assert!(audit["ok"] == true && audit["sold"].as_u64() > Some(0), "{generator}: {audit}");
     }
+}
+
+/// Some cells of `make overload-matrix`.
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_sample_of_the_overload_matrix_passes() {
+    let _cpu = reserve(Share::All).await;
+    let mut matrix = Command::new("python3");
+    matrix.args(["-B", "benches/overload_matrix.py", locklab(), "--sample=12"]);
+    let output = matrix.current_dir(root()).output().unwrap();
+    let printed = text(&output.stderr);
+    assert!(output.status.success(), "{printed}");
+    assert_eq!(printed.matches(", ok\n").count(), 12, "{printed}");
 }
