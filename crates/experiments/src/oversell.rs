@@ -39,9 +39,8 @@ type Contention = RefCell<Vec<Option<f64>>>;
 
 pub async fn run(context: &RunContext, args: &OversellArgs) -> Result<Report, ScenarioError> {
     let locks = args.strategies(&context.config);
-    let has_row_lock = |id: &StrategyKey| {
-        id.row().family == Family::LockFree && id.row().locks_rows() && !id.is_custom()
-    };
+    let has_row_lock =
+        |id: &StrategyKey| id.row().family == Family::LockFree && id.row().locks_rows();
     if args.skip_row_lock && !locks.iter().all(has_row_lock) {
         let reason = "--skip-row-lock needs --lock=postgres-row or --lock=mysql-row";
         return Err(ScenarioError::Usage(reason.to_owned()));

@@ -51,7 +51,7 @@ pub fn register(custom: impl IntoIterator<Item = Definition>) -> Result<(), Regi
         if details.colour.is_empty() {
             details.colour = colour;
         }
-        AddedStrategy { row, details, is_custom, has_own_layout }
+        AddedStrategy { row, details, is_custom, has_own_layout, lacks_holders: false.into() }
     });
     if !strategy_key::set_added(added.collect()) {
         let reason = "the set of strategies is already in use. Call `register` only once, at the \

@@ -11,7 +11,10 @@ use std::{
     fmt,
     ops::{Index, IndexMut},
     str::FromStr,
-    sync::OnceLock,
+    sync::{
+        OnceLock,
+        atomic::{AtomicBool, Ordering},
+    },
 };
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error};
@@ -32,6 +35,8 @@ pub(crate) struct AddedStrategy {
     pub details: Details,
     pub is_custom: bool,
     pub has_own_layout: bool,
+    /// Known only once its lock has been built.
+    pub lacks_holders: AtomicBool,
 }
 
 /// Fixed at first use, so that every map has a value for every key.
@@ -96,6 +101,17 @@ impl StrategyKey {
         self.added().is_some_and(|it| it.has_own_layout)
     }
 
+    /// Records that its lock does not implement `Lock::holders`.
+    pub(crate) fn set_lacks_holders(self) {
+        if let Some(added) = self.added() {
+            added.lacks_holders.store(true, Ordering::Relaxed);
+        }
+    }
+
+    fn lacks_holders(self) -> bool {
+        self.added().is_some_and(|it| it.lacks_holders.load(Ordering::Relaxed))
+    }
+
     #[inline]
     fn added(self) -> Option<&'static AddedStrategy> {
         self.index().checked_sub(STRATEGIES.len()).map(|index| &added()[index])
@@ -148,7 +164,7 @@ impl Strategy {
     #[doc(hidden)]
     pub fn mistakes(&self) -> impl Iterator<Item = Mistake> {
         let is_redis_key =
-            self.lock_place() == <&str>::from(Backend::Redis) && !self.key().has_own_layout();
+            self.lock_place() == <&str>::from(Backend::Redis) && !self.key().lacks_holders();
         let mistakes = if self.has_lock() { Mistake::VARIANTS } else { &[] };
         mistakes.iter().copied().filter(move |it| is_redis_key || *it != Mistake::GetThenSet)
     }

@@ -87,6 +87,9 @@ impl Dependencies<'_> {
         };
         let product = Product::default();
         let key = lock.holders().map(|holders| holders.called(&product));
+        if key.is_none() {
+            strategy.set_lacks_holders();
+        }
         if row.store != Store::Redis
             && key == Some(lock_key(&backends.redis, product.as_str()).to_string())
         {

@@ -41,7 +41,10 @@ impl GetThenSet {
 #[async_trait]
 impl Lock for GetThenSet {
     async fn attempt(&self, claim: &Claim) -> Result<Attempt, BackendError> {
-        let holders = self.lock.holders().ok_or_else(|| refused("this lock is not a Redis key"))?;
+        let holders = self
+            .lock
+            .holders()
+            .ok_or_else(|| refused("the key of this lock is unknown. Implement `Lock::holders`"))?;
         let key = holders.called(&claim.name);
         let mut get = redis::cmd("GET");
         get.arg(&key);
