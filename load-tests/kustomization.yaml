@@ -54,6 +54,7 @@ configMapGenerator:
       - lib/sale-rule.js
       - lib/sales-count.js
       - lib/scheduler.js
+      - lib/settings.js
       - lib/start.js
       - lib/strategies.js
       - lib/summary.js

@@ -19,6 +19,7 @@ import { counted } from './lib/text.js';
 const LOCKS = chosenLocks();
 const STOCK = wholeNumber('STOCK', 1, 0, 1e9);
 const WAYS = { delay: serverDuration('DELAY'), ttl: serverDuration('TTL') };
+const ORDERS = Object.fromEntries(LOCKS.map((lock) => [lock, makeOrder({ lock_strategy: lock, ...WAYS })]));
 
 export const options = {
   ...runOptions(LOCKS.length),
@@ -49,7 +50,7 @@ export default guarded(function buyOneOfEach({ strategies, product }) {
   strategies.filter((it) => it.available).forEach(({ name: lock }) => {
     const its = `${product}-${lock}`;
     reset([its], STOCK, lock);
-    const order = makeOrder({ lock_strategy: lock, ...WAYS });
+    const order = ORDERS[lock];
     const receipt = purchase(order, its);
     countPurchase(order, receipt);
     const [ledger] = readLedgers([its], lock);

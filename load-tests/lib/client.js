@@ -7,6 +7,7 @@ import { ADMIN_TOKEN, BASE_URL, SHOWN_URL, withoutPassword } from './config.js';
 import { abort } from './errors.js';
 import { productPath } from './paths.js';
 import { runId } from './run.js';
+import { recordSettings } from './settings.js';
 
 // Losing the race is a 200 like winning it, so whatever else comes back is a real failure and
 // belongs into http_req_failed.
@@ -125,9 +126,11 @@ function markUsed(response) {
 
 /**
  * What is bought over and over: the members of the request, where undefined ones are not sent and
- * `{product}` stands for the product. Its tags are those of all its samples.
+ * `{product}` stands for the product. Its tags are those of all its samples. A summary states the
+ * settings of the orders that init code makes.
  */
 export function makeOrder(members, tags = {}) {
+  recordSettings(members);
   // Serialised once, since that would cost the load generator a tenth of its speed.
   const body = JSON.stringify({ product_id: members.items ? undefined : '{product}', ...members });
   const { lock_strategy: lock, retry = 'none', mistake } = members;

@@ -74,7 +74,7 @@ export function seconds(name, fallback) {
 }
 
 /** The unit in which the server reads a plain number. */
-const DEFAULT_UNITS = { DELAY: 'microseconds', TTL: 'milliseconds' };
+export const DEFAULT_UNITS = { DELAY: 'microseconds', TTL: 'milliseconds' };
 
 /** A warning for each duration that has no unit. */
 export function unitNotes() {

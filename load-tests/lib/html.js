@@ -56,7 +56,7 @@ export function htmlOf({ report, headlines: [verdict, ...more], table, notes }) 
 </head>
 <body>
 <h1${verdict.startsWith('PASS') ? '' : ' class="failed"'}>${escaped(verdict)}</h1>
-${[...more, titleOf(report)].map((line) => `<p>${escaped(line)}</p>`).join('\n')}
+${[...more, ...titleOf(report)].map((line) => `<p>${escaped(line)}</p>`).join('\n')}
 <p>Run ${escaped(report.run_id)}, ${escaped(report.duration_ms / 1000)} s${links}</p>
 ${body.join('\n')}
 </body>

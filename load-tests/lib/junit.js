@@ -1,6 +1,7 @@
 // A report as JUnit XML, for CI servers: one test case per threshold.
 
 import { escaped } from './html.js';
+import { settingsInWords } from './settings.js';
 import { cellOf } from './text.js';
 
 /** XML 1.0 has no way to write most control characters. */
@@ -31,13 +32,14 @@ export function junitOf({ report, table }) {
     `errors="${error ? 1 : 0}"`,
     `time="${cellOf(report.duration_ms / 1000)}"`,
   ].join(' ');
+  const { run_id, grafana_url, base_url, settings } = report;
+  const properties = Object.entries({ run_id, grafana_url, base_url, ...settingsInWords(settings) })
+    .map(([name, value]) => `      <property name="${name}" value="${xml(value)}"/>`);
   return `<?xml version="1.0" encoding="UTF-8"?>
 <testsuites ${counts}>
   <testsuite name="${xml(experiment)}" ${counts}>
     <properties>
-      <property name="run_id" value="${xml(report.run_id)}"/>
-      <property name="grafana_url" value="${xml(report.grafana_url)}"/>
-      <property name="base_url" value="${xml(report.base_url)}"/>
+${properties.join('\n')}
     </properties>
 ${cases.join('\n')}
   </testsuite>

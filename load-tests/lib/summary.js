@@ -9,6 +9,7 @@ import { flagLoad, flagProblem, ignoredFlagNotes } from './load-flags.js';
 import { productPath } from './paths.js';
 import { TREND_STATS, grafanaLink, runId } from './run.js';
 import { schedulerFacts } from './scheduler.js';
+import { allSettings } from './settings.js';
 import { cellOf, counted, ms, percent, textOf } from './text.js';
 import { verdictOf } from './verdicts.js';
 
@@ -40,6 +41,7 @@ export function summary(data, {
     verdict,
     ...(winner ? { winner: best && best.name } : {}),
     experiment,
+    settings: allSettings(),
     run_id: id,
     grafana_url: endpoint ? null : grafanaLink(id, facts.lock),
     products_url: endpoint ? null : productsLink(product, facts.lock),

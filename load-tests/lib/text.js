@@ -1,5 +1,7 @@
 // A report for the terminal.
 
+import { settingsInWords } from './settings.js';
+
 /** Milliseconds with one decimal. */
 export function ms(value, unit = '') {
   return value === null ? null : value.toFixed(1) + unit;
@@ -47,8 +49,12 @@ function crossedLines({ crossed_thresholds: crossed }) {
   return lines.length > 0 ? ['Thresholds crossed:', ...lines] : [];
 }
 
-export function titleOf(report) {
-  return `${report.experiment}, ${report.base_url}`;
+/** The lines that say what ran. */
+export function titleOf({ experiment, settings, base_url: url }) {
+  if (settings.length === 0) return [`${experiment}, ${url}`];
+  const { delay, ttl, ...others } = settingsInWords(settings);
+  const parameters = Object.entries(others).map(([name, value]) => `${name}=${value}`);
+  return [`${experiment}, work ${delay}, TTL ${ttl}, ${url}`, `Parameters: ${parameters.join(', ')}`];
 }
 
 export const NOTHING_MEASURED = 'nothing was measured, because no purchase completed; see k6\'s log';
@@ -59,6 +65,6 @@ export function textOf({ report, headlines, table, notes }) {
     `Grafana, if it is running (run ${report.run_id}): ${report.grafana_url}`,
   ] : [];
   const body = table ? [aligned(table), notes, crossedLines(report), links] : [];
-  const blocks = [headlines, [titleOf(report)], ...body].filter((lines) => lines.length > 0);
+  const blocks = [headlines, titleOf(report), ...body].filter((lines) => lines.length > 0);
   return `${blocks.map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }

@@ -13,6 +13,7 @@ mod load_flags;
 mod mistakes;
 mod negative_controls;
 mod purchase_gate;
+mod settings;
 mod small_shop;
 mod stub_servers;
 mod variables_and_summaries;

@@ -102,6 +102,7 @@ spec:
                   - {key: sale-rule.js, path: lib/sale-rule.js}
                   - {key: sales-count.js, path: lib/sales-count.js}
                   - {key: scheduler.js, path: lib/scheduler.js}
+                  - {key: settings.js, path: lib/settings.js}
                   - {key: start.js, path: lib/start.js}
                   - {key: strategies.js, path: lib/strategies.js}
                   - {key: summary.js, path: lib/summary.js}

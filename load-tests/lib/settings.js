@@ -1,0 +1,56 @@
+// The parameters that a script's purchases run with: those that it sends, and the server's defaults for the rest.
+
+import { DEFAULT_UNITS } from './config.js';
+
+/** The defaults of `/purchase`, which are the same in every version of the server. */
+const DEFAULTS = { delay: '1ms', ttl: '5s', retry: 'none', base: '100ms', cap: '2s', wait: '10s', max_retries: 15 };
+const DURATIONS = ['delay', 'ttl', 'base', 'cap', 'wait'];
+/** What is bought, and under which strategy. A summary has that elsewhere. */
+const SUBJECTS = ['items', 'lock_strategy'];
+const UNITS_US = { us: 1, microseconds: 1, ms: 1e3, milliseconds: 1e3, s: 1e6, m: 6e7 };
+
+/** @typedef {Record<string, string | number | string[]>} Settings Durations are numbers, named as in `ttl_ms`. */
+
+/** @type {Map<string, Settings>} */
+const recorded = new Map();
+
+/**
+ * @param {string} name
+ * @param {string | number} duration
+ * @returns {number}
+ */
+function millisecondsOf(name, duration) {
+  const [, number, unit] = /^([\d.]+)(\D*)$/.exec(String(duration));
+  return Math.round(number * UNITS_US[unit || DEFAULT_UNITS[name.toUpperCase()]]) / 1e3;
+}
+
+/**
+ * Call this in init code, which is all that k6 runs before `handleSummary`.
+ * @param {object} members The members of a purchase's request.
+ */
+export function recordSettings(members) {
+  const sent = Object.entries(members).filter(([name, value]) => value !== undefined && !SUBJECTS.includes(name));
+  const settings = Object.fromEntries(Object.entries({ ...DEFAULTS, ...Object.fromEntries(sent) }).map(
+    ([name, value]) => (DURATIONS.includes(name) ? [`${name}_ms`, millisecondsOf(name, value)] : [name, value]),
+  ));
+  recorded.set(JSON.stringify(settings), settings);
+}
+
+/** @returns {Settings[]} One for each kind of purchase, and none if the script buys nothing from Locklab. */
+export function allSettings() {
+  return [...recorded.values()];
+}
+
+/**
+ * Each parameter with its value as a request would have it, or with all values if the purchases differ.
+ * @param {Settings[]} all
+ * @returns {Record<string, string>} Such as `{ ttl: '4s or 8s' }`.
+ */
+export function settingsInWords(all) {
+  const duration = (ms) => (ms >= 1000 && ms % 1000 === 0 ? `${ms / 1000}s` : `${ms}ms`);
+  const names = [...new Set(all.flatMap((settings) => Object.keys(settings)))];
+  return Object.fromEntries(names.map((name) => {
+    const values = all.map(({ [name]: value = 'none' }) => (name.endsWith('_ms') ? duration(value) : String(value)));
+    return [name.replace(/_ms$/, ''), [...new Set(values)].join(' or ')];
+  }));
+}
