@@ -12,11 +12,15 @@ import { ms } from './text.js';
  * alert's threshold, because a ramp or a spike saturates the server for only a part of the run.
  */
 const WAIT_MIN_MS = 1;
+/** The least share of the latency that those waits must make up. Behind a slow lock, they explain nothing. */
+const SHARE_MIN = 0.25;
 
 /** The mean wait of a new purchase or a retry for its turn, during the run. */
 const schedulerWait = new Gauge('scheduler_wait', true);
+/** The same waits, added up for each purchase. */
+const waitPerPurchase = new Gauge('scheduler_wait_per_purchase', true);
 
-/** @typedef {{sum: number, count: number, started: number | null}} Reading */
+/** @typedef {{sum: number, count: number, purchases: number, started: number | null}} Reading */
 
 /**
  * For setup.
@@ -26,7 +30,12 @@ export function readScheduler() {
   const read = tryMetrics();
   const count = read('locklab_scheduler_wait_seconds_count');
   if (count === null) return null;
-  return { sum: read('locklab_scheduler_wait_seconds_sum'), count, started: read('process_start_time_seconds') };
+  return {
+    sum: read('locklab_scheduler_wait_seconds_sum'),
+    count,
+    purchases: read('locklab_purchases_total'),
+    started: read('process_start_time_seconds'),
+  };
 }
 
 /**
@@ -35,18 +44,27 @@ export function readScheduler() {
  */
 export function countSchedulerWait(before) {
   const after = before && readScheduler();
-  if (after && after.started === before.started && after.count > before.count) {
-    schedulerWait.add(1000 * (after.sum - before.sum) / (after.count - before.count));
-  }
+  if (!after || after.started !== before.started) return;
+  const waitedMs = 1000 * (after.sum - before.sum);
+  if (after.count > before.count) schedulerWait.add(waitedMs / (after.count - before.count));
+  if (after.purchases > before.purchases) waitPerPurchase.add(waitedMs / (after.purchases - before.purchases));
 }
 
 /**
  * @param {object} metrics
- * @returns {{scheduler_wait_ms: number | null, locklab_bound: boolean | null}} Null if not measured.
+ * @returns {{scheduler_wait_ms: ?number, scheduler_wait_share: ?number, locklab_bound: ?boolean}} Null if not measured.
  */
 export function schedulerFacts(metrics) {
   const waitMs = statistic(metrics, 'scheduler_wait', {}, 'value');
-  return { scheduler_wait_ms: waitMs, locklab_bound: waitMs === null ? null : waitMs >= WAIT_MIN_MS };
+  const perPurchaseMs = statistic(metrics, 'scheduler_wait_per_purchase', {}, 'value');
+  const latencyMs = statistic(metrics, 'purchase_latency', {}, 'avg');
+  // The server's mean includes the purchases of other clients, which may have waited longer.
+  const share = perPurchaseMs !== null && latencyMs > 0 ? Math.min(1, perPurchaseMs / latencyMs) : null;
+  return {
+    scheduler_wait_ms: waitMs,
+    scheduler_wait_share: share,
+    locklab_bound: share === null ? null : waitMs >= WAIT_MIN_MS && share >= SHARE_MIN,
+  };
 }
 
 /**
@@ -63,13 +81,14 @@ export function saturationOf(metrics) {
  * @returns {string[]}
  */
 export function schedulerNotes(metrics) {
-  const { scheduler_wait_ms: waitMs, locklab_bound: isBound } = schedulerFacts(metrics);
+  const { scheduler_wait_ms: waitMs, scheduler_wait_share: share, locklab_bound: isBound } = schedulerFacts(metrics);
   const { shed } = factsOf(metrics).outcomes;
   const notes = shed > 0 ? [`Locklab shed ${shed} of the purchases, to stay within its limits. /problems says which.`] : [];
   if (!isBound) return notes;
   return [
     ...notes,
-    `Locklab was saturated: new purchases and retries waited ${ms(waitMs, ' ms')} on average for its CPU.`,
+    `Locklab was saturated: new purchases and retries waited ${ms(waitMs, ' ms')} on average for its CPU, ` +
+      `which was ${Math.round(100 * share)}% of the latency.`,
     'That delay is not the lock\'s. Raise Locklab\'s --servers, give it more CPU, or lower the load.',
   ];
 }

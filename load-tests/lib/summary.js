@@ -85,8 +85,10 @@ function droppedNotes(metrics) {
   if (flagLoad()) return ['The time ran out before all --iterations were done. Raise --duration.'];
   const dropped = 'k6 dropped iterations because all VUs were busy.';
   const share = lockWaitShare(metrics);
-  if (share === null || schedulerFacts(metrics).locklab_bound) return [dropped];
+  if (share === null) return [dropped];
   const waits = `${dropped} Lock waits were ${Math.round(100 * share)}% of the latency.`;
+  // A lock wait includes the scheduler wait of its retries, so neither advice would be certain.
+  if (schedulerFacts(metrics).locklab_bound) return [waits];
   return [waits, isLockBound(metrics)
     ? 'The lock is the bottleneck: more VUs would only queue for it.'
     : 'That says nothing about the lock\'s capacity. Rerun with more VUs: -e VUS=…'];

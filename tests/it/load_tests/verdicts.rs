@@ -134,8 +134,8 @@ async fn links_are_valid_when_compose_publishes_a_port_range() {
     assert_eq!(run.report["products_url"], "http://127.0.0.1:8081/products");
 }
 
-/// In the stub's metrics, each turn takes very long, or no time. An older server has no such metric,
-/// and a proxy may hide the route.
+/// In the stub's metrics, each turn takes very long, no time, or 10 ms of a latency of 500 ms. An
+/// older server has no such metric, and a proxy may hide the route.
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
@@ -147,9 +147,11 @@ async fn load_tests_say_if_locklab_was_the_limit() {
         let mut response = answer();
         if let Some(sum) = sum {
             let name = "locklab_scheduler_wait_seconds";
-            response["metrics"] = json!(format!("{name}_sum {sum}\n{name}_count {{request}}\n"));
+            let counts = format!("{name}_count {{request}}\nlocklab_purchases_total {{request}}");
+            response["metrics"] = json!(format!("{name}_sum {sum}\n{counts}\n"));
         }
-        let stub = Stub::with(&response, Behaviour { missing, ..Behaviour::default() }).await;
+        let slow = Behaviour { purchase: |_| Purchase::Slow(500), missing, ..Behaviour::default() };
+        let stub = Stub::with(&response, slow).await;
         let run = k6(&stub.url, script, &[&load[..], &limits].concat()).await;
         let is_named = run.report["verdict"].as_str().unwrap().contains("Locklab's CPU");
         assert_eq!(run.report["locklab_bound"] == true, is_named, "{}", run.text);
@@ -160,7 +162,9 @@ async fn load_tests_say_if_locklab_was_the_limit() {
         let bounds = tokio::join!(run(script, Some("{request}000"), &[]), run(script, None, &[]));
         assert_eq!(bounds, (Some(true), None), "{script}");
     }
-    assert_eq!(run("high-load-test.js", Some("0"), &[]).await, Some(false));
+    for sum in ["0", "{request}e-2"] {
+        assert_eq!(run("high-load-test.js", Some(sum), &[]).await, Some(false), "{sum}");
+    }
     assert_eq!(run("high-load-test.js", None, &["/metrics"]).await, None);
 }
 
