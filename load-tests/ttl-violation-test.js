@@ -1,6 +1,6 @@
 // Work that takes longer than the lease lasts. The next buyer comes in while the last one still
 // works: with `safe`, both sell the one unit. `fenced` refuses the late writer, `watchdog` renews, and
-// `redlock` extends its leases as often as EXTENSIONS says, which may not be enough.
+// `redlock` extends its leases as often as EXTENSIONS says, which may not be enough. A row lock has no TTL.
 
 import { check } from 'k6';
 import exec from 'k6/execution';
@@ -22,9 +22,9 @@ import { counted } from './lib/text.js';
 
 const LOCKS = chosenLocks(['fenced', 'watchdog']);
 const EXTENSIONS = LOCKS.includes('redlock') ? wholeNumber('EXTENSIONS', 0, 0, 10) : 0;
-/** Their leases do not end while the holder lives, or works. */
+/** Their locks do not expire while the holder lives, or works. */
 const RENEWED = [
-  'mutex', 'watchdog', 'etcd', 'zookeeper', 'postgres-advisory', 'mysql-lock',
+  'mutex', 'watchdog', 'etcd', 'zookeeper', 'postgres-advisory', 'mysql-lock', 'postgres-row', 'mysql-row',
   ...(EXTENSIONS > 0 ? ['redlock'] : []),
 ];
 const VUS = wholeNumber('VUS', 5, 2, 1000);
@@ -84,7 +84,7 @@ export function setup() {
   LOCKS.forEach((lock) => {
     const strategy = requireStrategy(lock);
     if (isAdded(lock)) added[lock] = strategy;
-    if (!strategy.steps.includes('acquire')) {
+    if (!strategy.steps.includes('acquire') && !strategy.steps.includes('lock-row')) {
       exec.test.abort(`${lock} has no lease that could expire: select other LOCKS`);
     }
   });
@@ -97,7 +97,7 @@ export function setup() {
  * @param {{outcome: string, ttl_violated?: boolean}} receipt
  */
 function countExpiry({ name: lock, expected, renews_leases: isRenewed, steps }, receipt) {
-  const outlastsTtl = isRenewed || expected.startsWith('exact on 1 server');
+  const outlastsTtl = isRenewed || !steps.includes('acquire') || expected.startsWith('exact on 1 server');
   if (outlastsTtl) check(receipt, { 'lease outlasted the work': (it) => !it.ttl_violated }, { lock });
   const hasExpired = steps.includes('raise-bar') ? receipt.outcome === 'fenced' : receipt.ttl_violated;
   expiryTested.add(outlastsTtl || hasExpired ? 1 : 0, { lock });

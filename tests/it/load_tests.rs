@@ -127,6 +127,17 @@ async fn ttl_violation_needs_fencing() {
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
+async fn row_locks_outlast_the_ttl() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::full(&[]).await;
+    let race = ["LOCKS=postgres-row,mysql-row", "VUS=2", "DELAY=400ms"];
+    let run = k6(&server.url, "ttl-violation-test.js", &race).await.assert_exit_code(0);
+    run.assert_verdict("PASS: none oversold; `postgres-row` had no TTL violation; `mysql-row` had");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn deadlock_needs_locks_in_order() {
     let _cpu = reserve(Share::Core).await;
     // The purchases carry a fault, which needs the admin token as resets do.
