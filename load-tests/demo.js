@@ -14,6 +14,11 @@ const SHOWN_URL = BASE_URL.replace(/[^/]*@/, ''); // without a password
 // In Compose, a browser reaches the server through the published port.
 const LINK_URL = __ENV.LINK_PORT ? `http://127.0.0.1:${parseInt(__ENV.LINK_PORT, 10)}` : SHOWN_URL;
 const HEADERS = __ENV.ADMIN_TOKEN ? { Authorization: `Bearer ${__ENV.ADMIN_TOKEN}` } : {};
+// These override K6_DISCARD_RESPONSE_BODIES and K6_THROW.
+const RESPONSES = { responseType: 'text', throw: false };
+
+// What a phase sends unless its query says otherwise.
+const DEFAULTS = ['ttl=5s', 'retry=none', 'base=100ms', 'cap=2s', 'wait=10s'];
 
 // Each phase sells a product of its own. `delay` is the work between reading and writing the stock.
 const PHASES = {
@@ -39,7 +44,8 @@ const PHASES = {
     watch: 'Backoff with jitter: the delays grow, and are random. Watch Retries fall.',
   },
   expiry: {
-    stock: 10,
+    // Lost updates lower the stock by only two or three units a second.
+    stock: 30,
     query: 'lock=safe&delay=250ms&ttl=75ms&retry=notify',
     oversells: true,
     watch: 'The work outlasts the TTL, so the safe lock oversells. Watch TTL violations.',
@@ -90,8 +96,7 @@ export const options = {
  * @param {string} path
  */
 function request(method, path) {
-  const params = { headers: HEADERS, responseType: 'text', throw: false };
-  const response = http.request(method, BASE_URL + path, null, params);
+  const response = http.request(method, BASE_URL + path, null, { headers: HEADERS, ...RESPONSES });
   if (response.status === 0) exec.test.abort(`No server answers at ${SHOWN_URL}. Start one with 'make run', or set BASE_URL`);
   if (response.status === 401) exec.test.abort('Set ADMIN_TOKEN to the --admin-token of the server');
   if (response.status !== 200) exec.test.abort(`${SHOWN_URL}${path} returned ${response.status}: ${response.body}`);
@@ -100,11 +105,21 @@ function request(method, path) {
 
 /**
  * @param {string} phase
- * @returns {{lock: string, retry: string}}
+ * @returns {string}
+ */
+function queryOf(phase) {
+  const { query } = PHASES[phase];
+  return [query, ...DEFAULTS.filter((it) => !query.includes(`&${it.split('=')[0]}=`))].join('&');
+}
+
+/**
+ * The thresholds need the tag `scenario`, which K6_SYSTEM_TAGS can turn off.
+ * @param {string} phase
+ * @returns {{scenario: string, lock: string, retry: string}}
  */
 function tagsOf(phase) {
-  const parameter = (name) => new RegExp(`\\b${name}=(\\w+)`).exec(PHASES[phase].query)?.[1] ?? 'none';
-  return { lock: parameter('lock'), retry: parameter('retry') };
+  const parameter = (name) => new RegExp(`\\b${name}=(\\w+)`).exec(queryOf(phase))[1];
+  return { scenario: phase, lock: parameter('lock'), retry: parameter('retry') };
 }
 
 /** @typedef {{run: string}} SetupData */
@@ -125,10 +140,12 @@ export function setup() {
 /** @param {SetupData} data */
 export default function purchase({ run }) {
   const { name, iterationInTest } = exec.scenario;
-  if (iterationInTest === 0) console.log(`${NAMES.indexOf(name) + 1}/${NAMES.length} ${PHASES[name].watch}`);
+  if (iterationInTest === 0) {
+    console.log(`${NAMES.indexOf(name) + 1}/${NAMES.length} ${PHASES[name].watch} (${queryOf(name)})`);
+  }
   // All VUs buy on the full second, so that their purchases collide.
   sleep(1 - (Date.now() % 1000) / 1000);
-  const response = http.post(`${BASE_URL}/purchase?product=${run}-${name}&${PHASES[name].query}`);
+  const response = http.post(`${BASE_URL}/purchase?product=${run}-${name}&${queryOf(name)}`, null, RESPONSES);
   if (!check(response, { 'every purchase completed': ({ status }) => status === 200 })) return;
   const reply = response.json();
   const tags = tagsOf(name);

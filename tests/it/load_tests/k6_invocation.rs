@@ -11,7 +11,8 @@ use crate::{
     support::{
         cpu_budget::{Share, reserve},
         k6::{
-            ABORTED, Running, SCRIPT_EXCEPTION, THRESHOLD_CROSSED, answer, interrupt, k6, oversold,
+            ABORTED, Running, SCRIPT_EXCEPTION, SHELL, THRESHOLD_CROSSED, answer, interrupt, k6,
+            oversold,
         },
         locklab_server::Server,
         polling::until,
@@ -19,16 +20,6 @@ use crate::{
         proxy::Proxy,
     },
 };
-
-/// What a shell may set for every script that runs in it.
-const SHELL: &[&str] = &[
-    "K6_DISCARD_RESPONSE_BODIES=true",
-    "K6_THROW=true",
-    "K6_SUMMARY_TREND_STATS=avg",
-    "K6_SYSTEM_TAGS=status",
-    "K6_NO_CONNECTION_REUSE=true",
-    "K6_BATCH=1",
-];
 
 /// The shortest run of `high-load-test.js`, without latency limits.
 const BRIEF_LOAD: [&str; 4] = ["DURATION=1s", "RATE=5", "P95_MS=60000", "P99_MS=60000"];

@@ -12,7 +12,7 @@ use crate::support::{
     cpu_budget::{Share, reserve},
     dashboards::{Dashboard, Query, SCRAPE, metric_of, parse, selectors, with_durations},
     experiment_recipes::{Recipe, recipes},
-    k6::k6,
+    k6::{SHELL, k6},
     locklab_server::Server,
     polling::until,
     prometheus_server::{Prometheus, Series},
@@ -169,11 +169,15 @@ async fn the_k6_demo_fills_the_overview() {
     let _cpu = reserve(Share::All).await;
     let backends = Backends::redis_only(Redis::start().await);
     let lab = Lab::with_flags(backends, &["--admin-token=sesame"]).await;
-    let demo = async || k6(&lab.server.url, "demo.js", &["ADMIN_TOKEN=sesame"]).await;
-    // Two people share the server.
-    for run in <[_; 2]>::from(tokio::join!(demo(), demo())) {
+    let demo = async |shell: &[&str]| {
+        k6(&lab.server.url, "demo.js", &[shell, &["ADMIN_TOKEN=sesame"]].concat()).await
+    };
+    // Two people share the server, and one has settings for every k6 script.
+    for run in <[_; 2]>::from(tokio::join!(demo(&[]), demo(SHELL))) {
         let run = run.assert_exit_code(0);
-        assert_eq!(run.text.matches(". Watch ").count(), 6, "{}", run.text);
+        for words in [". Watch ", "&delay=", "&ttl=", "&retry=", "&base=", "&cap=", "&wait="] {
+            assert_eq!(run.text.matches(words).count(), 6, "{words}: {}", run.text);
+        }
     }
     let queries: Vec<Query> = Dashboard::all().iter().flat_map(Dashboard::queries).collect();
     for panel in [

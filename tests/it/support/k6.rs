@@ -21,6 +21,16 @@ pub const SCRIPT_EXCEPTION: i32 = 107;
 /// k6's exit code for a run that the script aborted.
 pub const ABORTED: i32 = 108;
 
+/// What a shell may set for every script that runs in it.
+pub const SHELL: &[&str] = &[
+    "K6_DISCARD_RESPONSE_BODIES=true",
+    "K6_THROW=true",
+    "K6_SUMMARY_TREND_STATS=avg",
+    "K6_SYSTEM_TAGS=status",
+    "K6_NO_CONNECTION_REUSE=true",
+    "K6_BATCH=1",
+];
+
 /// A run of k6 that has ended.
 pub struct Run {
     pub code: Option<i32>,
