@@ -6,8 +6,8 @@
 #   kubectl delete -k deploy/kubernetes/race         # before the next race
 #
 # To split a race across runners, apply one TestRun each for setup.js, oversell-test.js and verdict.js, in that
-# order. Give all the same PRODUCT and `--tag testid`, and raise `parallelism` only for oversell-test.js. Runners
-# start a few tenths of a second apart, so set DELAY=500ms to make their purchases overlap.
+# order. Give all the same PRODUCT and RUN_ID, both new for each race, and raise `parallelism` only for
+# oversell-test.js. Runners start a few tenths of a second apart, so set DELAY=500ms to make their purchases overlap.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: locklab

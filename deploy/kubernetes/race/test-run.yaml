@@ -5,8 +5,7 @@ metadata:
 spec:
   # All VUs for a product must run on one runner: see --execution-segment in load-tests/README.md.
   parallelism: 1
-  # Names this run on the k6 dashboard. The operator's own tags would otherwise replace the name.
-  arguments: --tag testid=race
+  # Each run generates its own `testid`. The k6 dashboard would merge the runs of a fixed one.
   script:
     # Every script in load-tests/ is available.
     localFile: /load-tests/oversell-test.js

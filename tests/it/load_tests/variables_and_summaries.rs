@@ -12,7 +12,7 @@ use crate::{
         cpu_budget::{Share, reserve},
         k6::{ABORTED, SCRIPT_EXCEPTION, THRESHOLD_CROSSED, answer, k6, oversold, stub_response},
         locklab_server::Server,
-        repository::{files, read},
+        repository::{files, read, yaml},
     },
 };
 
@@ -254,6 +254,23 @@ async fn every_run_has_an_id() {
     let stub = Stub::start(&answer()).await;
     let bad = k6(&stub.url, "oversell-test.js", &["VUS=2", "--tag=testid=a b"]).await;
     bad.assert_exit_code(SCRIPT_EXCEPTION).assert_output("the tag testid must be");
+}
+
+/// The dashboard merges runs that share an id. The operator adds tags of its own.
+#[tokio::test]
+async fn each_kubernetes_race_has_its_own_id() {
+    let _cpu = reserve(Share::Core).await;
+    let stub = Stub::start(&answer()).await;
+    let spec = &yaml("deploy/kubernetes/race/test-run.yaml")["spec"];
+    assert!(!spec.to_string().contains("RUN_ID"));
+    let arguments = spec["arguments"].as_str().unwrap_or_default().replace("--tag ", "--tag=");
+    let mut arguments = Vec::from_iter(arguments.split_whitespace());
+    arguments.extend(["--tag=instance_id=1", "LOCKS=safe"]);
+    let id = async || {
+        let run = k6(&stub.url, "smoke-test.js", &arguments).await;
+        run.assert_exit_code(0).report["run_id"].take()
+    };
+    assert_ne!(id().await, id().await);
 }
 
 #[tokio::test]
