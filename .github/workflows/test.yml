@@ -110,15 +110,34 @@ jobs:
       - name: wait until every strategy is available
         timeout-minutes: 5
         run: |
-          until curl -fsS http://127.0.0.1:8080/strategies | jq -e 'all(.strategies[]; .available)'; do
+          until curl -fsS http://127.0.0.1:8080/strategies | jq -e 'all(.strategies[], .added[]; .available)'; do
             sleep 1
           done
       - name: buy under every strategy
         # With pipefail, so that the exit code of k6 counts.
         shell: bash
         run: |
-          docker compose run --rm -T k6 run --quiet smoke-test.js | tee "$RUNNER_TEMP/smoke.txt"
-          if grep 'was left out' "$RUNNER_TEMP/smoke.txt"; then exit 1; fi
+          locks=$(curl -fsS http://127.0.0.1:8080/strategies | jq -r '[.strategies[], .added[] | .name] | join(",")')
+          docker compose run --rm -T k6 run --quiet -e "LOCKS=$locks" smoke-test.js | tee "$RUNNER_TEMP/smoke.txt"
+          if grep 'was skipped' "$RUNNER_TEMP/smoke.txt"; then exit 1; fi
+      - name: load the overview, and query the sales through Grafana
+        shell: bash
+        timeout-minutes: 2
+        run: |
+          curl -fsS http://127.0.0.1:3000/api/dashboards/uid/locklab-overview | jq -e '.dashboard.panels | length > 0'
+          query='{"from": "now-5m", "to": "now", "queries": [{"refId": "A", "instant": true,
+            "datasource": {"uid": "locklab-prometheus"}, "expr": "sum(locklab_units_sold_total)"}]}'
+          until curl -fsS --json "$query" http://127.0.0.1:3000/api/ds/query |
+            jq -e '.results.A.frames[0].data.values[1][0] > 0'; do
+            sleep 1
+          done
+      # The other jobs have the promtool of Prometheus 2.
+      - name: test the alert rules with this Prometheus
+        shell: bash
+        run: |
+          image=$(docker compose config --format json | jq -r .services.prometheus.image)
+          docker run --rm --volume "$PWD/prometheus:/src/prometheus:ro" --workdir /src --entrypoint promtool "$image" \
+            test rules prometheus/tests/*.yml
       - if: failure()
         run: |
           docker compose ps --all

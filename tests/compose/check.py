@@ -126,10 +126,10 @@ class Project:
             healthy = ["--filter", "health=healthy", "--filter", f"label=com.docker.compose.service={service}"]
             until(f"{service} is healthy", lambda: run("docker", "container", "ls", "--quiet", *healthy))
 
-    def race(self, script):
+    def race(self, script, *flags):
         """Runs a k6 script."""
         self.start_for_k6()
-        return self.compose("run", "--rm", "--no-deps", "k6", "run", "--quiet", script)
+        return self.compose("run", "--rm", "--no-deps", "k6", "run", "--quiet", *flags, script)
 
     def end(self):
         """Takes everything down, of which nothing may be left."""
@@ -144,16 +144,20 @@ def sells_everything(project):
     """What k6 needs is all that is needed."""
     project.start_for_k6()
 
+    def strategies():
+        listed = ask("8080/strategies")
+        return listed["strategies"] + listed["added"]
+
     def missing():
-        strategies = ask("8080/strategies")["strategies"]
-        return [it["name"] for it in strategies if not it["available"]]
+        return [it["name"] for it in strategies() if not it["available"]]
 
     # Nodes of Redlock do not vote before they have been up for some time.
     if missing() not in ([], ["redlock"]):
         raise Failed(f"not available: {missing()}")
     until("redlock is available", lambda: not missing())
-    said = project.race("smoke-test.js")
-    if "left out" in said:
+    locks = ",".join(it["name"] for it in strategies())
+    said = project.race("smoke-test.js", "-e", f"LOCKS={locks}")
+    if "was skipped" in said:
         raise Failed(said)
     return "every strategy sells"
 

@@ -12,12 +12,13 @@ use crate::{
         cpu_budget::{Share, reserve},
         k6::{
             ABORTED, Running, SCRIPT_EXCEPTION, SHELL, THRESHOLD_CROSSED, answer, interrupt, k6,
-            oversold,
+            oversold, stub_response,
         },
         locklab_server::Server,
         polling::until,
         port::Port,
         proxy::Proxy,
+        repository::read,
     },
 };
 
@@ -88,6 +89,22 @@ async fn outage_of_an_unused_store_is_ignored() {
     server.wait_until_unavailable("mysql-row").await;
     let run = k6(&server.url, "smoke-test.js", &["LOCKS=atomic,mysql-row"]).await;
     run.assert_exit_code(0).assert_output("mysql-row was skipped");
+}
+
+/// A skipped strategy leaves the exit code at 0, so these checks search the summary.
+#[tokio::test]
+async fn the_compose_checks_detect_a_skipped_strategy() {
+    let _cpu = reserve(Share::Core).await;
+    let stub = Stub::start(&stub_response(&[("safe", true), ("etcd", false)])).await;
+    let summary = async |locks| k6(&stub.url, "smoke-test.js", &[locks]).await.text;
+    let skipping = summary("LOCKS=safe,etcd").await;
+    let complete = summary("LOCKS=safe").await;
+    for (file, quote) in [(".github/workflows/test.yml", '\''), ("tests/compose/check.py", '"')] {
+        let text = read(file);
+        let mut lines = text.lines().skip_while(|line| !line.contains("smoke-test.js"));
+        let words = lines.nth(1).unwrap().split(quote).nth(1).unwrap();
+        assert!(skipping.contains(words) && !complete.contains(words), "{file}: {words}");
+    }
 }
 
 /// Without purchases there is no latency, check or ledger to find fault with.
