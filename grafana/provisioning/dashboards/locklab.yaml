@@ -8,7 +8,8 @@ providers:
     # Edit the files instead: changes made in the browser would be lost with the container.
     allowUiUpdates: false
     disableDeletion: true
-    # An edited file shows within ten seconds, without a restart.
-    updateIntervalSeconds: 10
+    # An edited file shows without a restart. At 10 or less, Grafana waits for file events instead of polling,
+    # and a bind mount may not deliver them.
+    updateIntervalSeconds: 11
     options:
       path: /etc/grafana/dashboards
