@@ -104,6 +104,15 @@ fn graphs_resolve_a_short_burst() {
     assert!(source.contains("      timeInterval: 1s\n"), "$__rate_interval is computed from it");
 }
 
+/// Such a query reads every bucket at every point, on each refresh, and beside the load test.
+#[test]
+fn quantiles_over_time_have_few_points() {
+    let queries = Vec::from_iter(Dashboard::all().iter().flat_map(Dashboard::queries));
+    let graphs = queries.iter().filter(|it| !it.instant && it.expr.contains("histogram_quantile"));
+    let (at, points) = graphs.map(|it| (&it.at, it.points)).max_by_key(|it| it.1).unwrap();
+    assert!(points <= 180, "{at}: set maxDataPoints");
+}
+
 /// An oversold unit or a TTL violation is an event to count, not an operation per second.
 #[test]
 fn violations_are_shown_as_counts() {
