@@ -1,4 +1,4 @@
-//! The totals on the dashboards are exact, although `increase` extrapolates.
+//! Dashboard queries on given samples. Totals are exact, although `increase` extrapolates.
 
 use std::{fs, ops::RangeInclusive, time::Duration};
 
@@ -6,7 +6,7 @@ use promql_parser::label::MatchOp;
 use serde_json::{Value, json};
 
 use crate::support::{
-    dashboards::{Dashboard, Query, metric_of, parse, selectors, with_durations},
+    dashboards::{Dashboard, Query, metric_of, parse, selectors, text, with_durations},
     promql::promtool,
 };
 
@@ -110,6 +110,22 @@ fn totals_are_exact_unless_a_process_restarted() {
         // Only `increase` handles a counter reset, and it extrapolates.
         let expected = |case: &Case| if case.has_restart { 46..=52 } else { 49..=49 };
         CASES.iter().map(move |case| unit_test(query, case, 200, expected(case)))
+    }));
+}
+
+/// Without a series, Grafana ignores `noValue`, and says "Data does not have a time field".
+#[test]
+fn state_timelines_have_a_series_without_any_data() {
+    let dashboards = Dashboard::all();
+    let panels = dashboards.iter().flat_map(Dashboard::panels);
+    let timelines = Vec::from_iter(panels.filter(|it| it["type"] == "state-timeline"));
+    assert!(!timelines.is_empty());
+    run(timelines.into_iter().map(|panel| {
+        let minute = Duration::from_secs(60);
+        let expr = with_durations(text(&panel["targets"][0], "expr"), minute, minute);
+        let samples = json!([{ "labels": "{}", "value": 1 }]);
+        let test = json!({ "expr": format!("count({expr})"), "exp_samples": samples });
+        json!({ "name": panel["title"], "interval": "10s", "promql_expr_test": [test] })
     }));
 }
 
