@@ -416,6 +416,28 @@ tests:
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
       - {eval_time: 200s, alertname: LocklabSaturated}
 
+  - name: the scheduler wait is a limit beside 3.9 times as much lock time, and not beside 4.1 times
+    interval: 1s
+    input_series:
+      - {series: 'locklab_scheduler_wait_seconds_sum{job="locklab", instance="a:8080", gate="request"}', values: '0+10x60'}
+      - {series: 'locklab_scheduler_wait_seconds_count{job="locklab", instance="a:8080", gate="request"}', values: '0+100x60'}
+      - {series: 'locklab_lock_wait_seconds_sum{job="locklab", instance="a:8080", lock="safe", outcome="acquired"}', values: '0+29x60'}
+      - {series: 'locklab_lock_hold_seconds_sum{job="locklab", instance="a:8080", lock="safe"}', values: '0+10x60'}
+      - {series: 'locklab_scheduler_wait_seconds_sum{job="locklab", instance="b:8080", gate="request"}', values: '0+10x60'}
+      - {series: 'locklab_scheduler_wait_seconds_count{job="locklab", instance="b:8080", gate="request"}', values: '0+100x60'}
+      - {series: 'locklab_lock_wait_seconds_sum{job="locklab", instance="b:8080", lock="safe", outcome="acquired"}', values: '0+31x60'}
+      - {series: 'locklab_lock_hold_seconds_sum{job="locklab", instance="b:8080", lock="safe"}', values: '0+10x60'}
+    alert_rule_test:
+      - eval_time: 40s
+        alertname: LocklabSaturated
+        exp_alerts:
+          - exp_labels: {severity: warning, job: locklab, instance: 'a:8080'}
+            exp_annotations:
+              summary: 'a:8080 has more work than CPU'
+              description: "New purchases and retries waited 100ms on average for their turn on a:8080 in the last minute. That delay is Locklab's, and not the lock's."
+              runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#locklabsaturated'
+              dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
+
   - name: a busy instance, a small burst with long waits, and an idle instance are not saturated
     interval: 1s
     input_series:

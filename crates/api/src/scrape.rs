@@ -98,6 +98,10 @@ impl Buckets {
         self.bounds.iter().map(|(_, count)| *count).fold(0.0, f64::max)
     }
 
+    pub fn sum(&self) -> f64 {
+        self.sum
+    }
+
     /// The number of samples above the bound of a bucket.
     pub fn above(&self, bound: f64) -> f64 {
         let within = self.bounds.iter().find(|(it, _)| *it >= bound);

@@ -726,12 +726,17 @@ spec:
             / (instance:locklab_scheduler_wait_seconds_count:increase1m > 0)
 
         # A busy instance with 64 clients waits for a few milliseconds. The minimum count excludes a small burst
-        # that meets a stall of the machine.
+        # that meets a stall of the machine. If purchases spend over four times as long waiting for locks and holding
+        # them, the locks are the limit.
         # To reproduce: wrk -c5000 -d30s "http://locklab.locklab.svc:8080/purchase?lock=atomic"
         - alert: LocklabSaturated
           expr: |
             instance:locklab_scheduler_wait_seconds:mean_rate1m > 0.02
               and instance:locklab_scheduler_wait_seconds_count:increase1m >= 500
+              unless
+                sum without (lock, outcome) (rate(locklab_lock_wait_seconds_sum[1m]))
+                  + sum without (lock) (rate(locklab_lock_hold_seconds_sum[1m]))
+                > 4 * sum without (gate) (rate(locklab_scheduler_wait_seconds_sum[1m]))
           for: 15s
           keep_firing_for: 1m
           labels:

@@ -95,7 +95,8 @@ const CHARTS: [Chart; 8] = [
     Chart {
         id: "live-scheduler",
         title: "Scheduler wait",
-        description: "Mean wait for Locklab's CPU. Above the dashed line, Locklab is saturated",
+        description: "Mean wait for Locklab's CPU, before a purchase or a retry starts. The dashed \
+            line is the alert's threshold",
         unit: "ms",
         lines: scheduler_wait,
         limit: Some(1e3 * SCHEDULER_WAIT_THRESHOLD),

@@ -26,6 +26,8 @@ const SAMPLES_MIN: f64 = 10.0;
 /// for their turn on average, in seconds.
 pub const SCHEDULER_WAIT_THRESHOLD: f64 = 0.02;
 const TURNS_MIN: f64 = 500.0;
+/// The locks are the limit instead if their waits and holds took over this many times as long.
+const LOCK_TIME_FACTOR: f64 = 4.0;
 
 /// An alert whose condition is met.
 #[derive(Debug, Clone, PartialEq)]
@@ -75,7 +77,9 @@ pub fn firing_alerts(series_store: &TimeSeriesStore) -> Vec<Alert> {
         severity: Severity::Expected,
     });
     // Saturation comes before the latency alerts, because it can cause them.
-    let load = load_alerts(&series_store.load(SHORT_WINDOW));
+    let totals = series_store.totals(SHORT_WINDOW);
+    let lock_time = totals.iter().map(|(_, it)| it.wait.sum() + it.hold.sum()).sum();
+    let load = load_alerts(&series_store.load(SHORT_WINDOW), lock_time);
     load.into_iter().chain(long).chain(stuck_alerts).chain(short).chain(races).collect()
 }
 
@@ -190,9 +194,11 @@ fn latency_alerts(strategy: &Strategy, counts: &Counts) -> Vec<Alert> {
     alerts
 }
 
-/// Finds saturation and shed purchases.
-fn load_alerts(Load { scheduler_wait, shed }: &Load) -> Vec<Alert> {
-    let wait = scheduler_wait.mean().filter(|_| scheduler_wait.count() >= TURNS_MIN);
+/// Finds saturation and shed purchases. `lock_time` is the sum of all waits and holds, in seconds.
+fn load_alerts(Load { scheduler_wait, shed }: &Load, lock_time: f64) -> Vec<Alert> {
+    let is_significant =
+        scheduler_wait.count() >= TURNS_MIN && lock_time <= LOCK_TIME_FACTOR * scheduler_wait.sum();
+    let wait = scheduler_wait.mean().filter(|_| is_significant);
     let saturated = wait.filter(|wait| *wait > SCHEDULER_WAIT_THRESHOLD).map(|wait| Alert {
         alert: "LocklabSaturated",
         what: format!(

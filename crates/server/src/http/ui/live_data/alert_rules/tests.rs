@@ -38,6 +38,7 @@ fn thresholds_match_the_prometheus_rules() {
         ("LockStuck", "(locklab_locks_stuck) > 0".to_owned()),
         ("LocklabSaturated", format!("mean_rate1m > {SCHEDULER_WAIT_THRESHOLD}")),
         ("LocklabSaturated", format!("increase1m >= {TURNS_MIN}")),
+        ("LocklabSaturated", format!("> {LOCK_TIME_FACTOR} * sum without (gate)")),
         ("RequestsShed", "{reason!=\"draining\"}[1m]) > 0".to_owned()),
         ("HighContention", format!("ratio_rate1m > {CONTENTION_THRESHOLD}")),
         (
@@ -141,8 +142,12 @@ fn a_mistake_beside_an_expiry_is_not_called_the_cause() {
 
 #[test]
 fn saturation_needs_many_long_waits_on_all_servers_together() {
-    let alerts = |turns: usize, wait: f64| {
+    let alerts = |turns: usize, wait: f64, lock_time: f64| {
         let exporter = Exporter::default();
+        for definition in [&def::LOCK_WAIT, &def::LOCK_HOLD] {
+            definition.histogram(exporter.registry(), &[("lock", "safe")]).record(lock_time / 2.0);
+        }
+        def::PURCHASE_RETRIES.counter(exporter.registry(), &[("lock", "safe")]).increment(1);
         for gate in ["request", "retry"] {
             let histogram = def::SCHEDULER_WAIT.histogram(exporter.registry(), &[("gate", gate)]);
             (0..turns).for_each(|_| histogram.record(wait));
@@ -160,6 +165,8 @@ fn saturation_needs_many_long_waits_on_all_servers_together() {
     };
     let saturated = "Locklab is saturated: new purchases and retries waited 30 ms on average for \
         its CPU";
-    assert_eq!(alerts(125, 0.03), [saturated]);
-    assert!(alerts(124, 0.03).is_empty() && alerts(125, 0.019).is_empty());
+    // The turns of one server take 7.5 s in all.
+    assert_eq!(alerts(125, 0.03, 29.0), [saturated]);
+    assert!(alerts(125, 0.03, 31.0).is_empty(), "a slow lock is the limit");
+    assert!(alerts(124, 0.03, 0.0).is_empty() && alerts(125, 0.019, 0.0).is_empty());
 }
