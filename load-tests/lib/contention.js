@@ -1,6 +1,6 @@
-// Whether a purchase met a held lock. Its response shows that only as a retry or as `busy`. A wait in a
-// queue leaves neither, and the retries of a lock-free strategy are conflicts. For an added strategy,
-// the server decides that, and sends `contended`.
+// Whether a purchase found the lock held, or waited behind another purchase. The server says so in
+// `contended`. An older server shows it only as a retry or as `busy`. A wait in a queue leaves neither,
+// and the retries of a lock-free strategy are conflicts.
 
 /** Locks that turn an attempt away while they are held. */
 const POLLED_LOCKS = new Set(['mutex', 'naive', 'safe', 'watchdog', 'fenced', 'redlock', 'layered']);

@@ -14,7 +14,7 @@ const DECIDED = ['sold', 'sold_out', 'busy', 'fenced', 'lost', 'conflict'];
 export const OUTCOMES = [...DECIDED, 'shed', 'unavailable', 'error'];
 const purchases = new Counter('purchases');
 const retries = new Counter('purchase_retries');
-/** The share of purchases that met a held lock. */
+/** The share of purchases that found the lock held, or waited behind another purchase. */
 const contention = new Rate('lock_contention');
 /** From wanting the lock to having it or giving up, as the server measured it. */
 const wait = new Trend('lock_wait', true);

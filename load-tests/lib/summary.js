@@ -149,7 +149,7 @@ function lines({ purchases, outcomes, ledger, latency_ms: latency, ...facts }, d
     ['sold_out', sold_out],
     ['busy', busy],
     ['other', purchases - sold - sold_out - busy, named.join(', ')],
-    ['contention', percent(facts.contention), facts.contention === null ? '' : 'of purchases met a held lock'],
+    ['contention', percent(facts.contention), facts.contention === null ? '' : 'of purchases found the lock held, or queued'],
     ['retries', facts.retries, facts.retries > 0 ? `${cellOf(facts.retries_per_purchase)} per purchase` : ''],
     ['TTL violations', facts.ttl_violations],
     [],

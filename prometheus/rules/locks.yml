@@ -11,6 +11,15 @@ groups:
   - name: locks
     interval: 5s
     rules:
+      # Contention: the share of purchases that found the lock held, or waited behind another purchase.
+      - record: job_lock:locklab_lock_purchases:rate1m
+        expr: sum without (instance, contended) (rate(locklab_lock_purchases_total[1m]))
+      - record: job_lock:locklab_lock_contended_purchases_per_purchases:ratio_rate1m
+        expr: |
+          sum without (instance, contended) (rate(locklab_lock_purchases_total{contended="true"}[1m]))
+          / (job_lock:locklab_lock_purchases:rate1m > 0)
+
+      # Attempts are the load on the lock service. Each retry is one, and a wait in a queue is none.
       - record: job_lock:locklab_lock_attempts:rate1m
         expr: sum without (instance, outcome) (rate(locklab_lock_attempts_total[1m]))
       - record: job_lock:locklab_lock_contended_attempts_per_attempts:ratio_rate1m
@@ -121,8 +130,8 @@ groups:
       # To reproduce: k6 run -e PRODUCTS=1 -e DELAY=200ms -e RATE=100 -e VUS=50 load-tests/high-load-test.js
       - alert: HighContention
         expr: |
-          job_lock:locklab_lock_contended_attempts_per_attempts:ratio_rate1m > 0.9
-            and on (job, lock) job_lock:locklab_lock_attempts:rate1m > 1
+          job_lock:locklab_lock_contended_purchases_per_purchases:ratio_rate1m > 0.9
+            and on (job, lock) job_lock:locklab_lock_purchases:rate1m > 1
             unless on (job, lock) max_over_time(locklab_locks_stuck[1m]) > 0
         for: 15s
         keep_firing_for: 1m
@@ -131,8 +140,8 @@ groups:
         annotations:
           summary: 'High contention on {{ $labels.lock }}'
           description: >-
-            {{ $value | humanizePercentage }} of attempts to acquire lock={{ $labels.lock }} found it held in the
-            last minute. More clients will not sell more.
+            {{ $value | humanizePercentage }} of purchases with lock={{ $labels.lock }} found the lock held, or
+            waited behind another purchase, in the last minute. More clients will not sell more.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#highcontention
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 

@@ -130,13 +130,13 @@ tests:
       - {eval_time: 20s, alertname: HoldTimesUnusual}
       - {eval_time: 60s, alertname: HoldTimesUnusual}
 
-  - name: nine attempts in ten and more find the lock taken, at the two servers together
+  - name: nine purchases in ten and more find the lock taken, at the two servers together
     interval: 1s
     input_series:
-      - {series: 'locklab_lock_attempts_total{job="locklab", instance="a:8080", lock="safe", outcome="contended"}', values: '0 54x300'}
-      - {series: 'locklab_lock_attempts_total{job="locklab", instance="a:8080", lock="safe", outcome="acquired"}', values: '0 6x300'}
-      - {series: 'locklab_lock_attempts_total{job="locklab", instance="b:8080", lock="safe", outcome="contended"}', values: '0 54x300'}
-      - {series: 'locklab_lock_attempts_total{job="locklab", instance="b:8080", lock="safe", outcome="acquired"}', values: '0x300'}
+      - {series: 'locklab_lock_purchases_total{job="locklab", instance="a:8080", lock="safe", contended="true"}', values: '0 54x300'}
+      - {series: 'locklab_lock_purchases_total{job="locklab", instance="a:8080", lock="safe", contended="false"}', values: '0 6x300'}
+      - {series: 'locklab_lock_purchases_total{job="locklab", instance="b:8080", lock="safe", contended="true"}', values: '0 54x300'}
+      - {series: 'locklab_lock_purchases_total{job="locklab", instance="b:8080", lock="safe", contended="false"}', values: '0x300'}
     alert_rule_test:
       - {eval_time: 15s, alertname: HighContention}
       - eval_time: 20s
@@ -145,7 +145,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
               summary: 'High contention on safe'
-              description: '94.74% of attempts to acquire lock=safe found it held in the last minute. More clients will not sell more.'
+              description: '94.74% of purchases with lock=safe found the lock held, or waited behind another purchase, in the last minute. More clients will not sell more.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#highcontention'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 115s
@@ -154,7 +154,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
               summary: 'High contention on safe'
-              description: '94.74% of attempts to acquire lock=safe found it held in the last minute. More clients will not sell more.'
+              description: '94.74% of purchases with lock=safe found the lock held, or waited behind another purchase, in the last minute. More clients will not sell more.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#highcontention'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - {eval_time: 130s, alertname: HighContention}
@@ -166,8 +166,8 @@ tests:
       - {series: 'locklab_locks_stuck{job="locklab", instance="b:8080", lock="safe", cause="no_ttl"}', values: '0x4 1x34 0x60'}
       - {series: 'locklab_locks_stuck{job="locklab", instance="a:8080", lock="etcd", cause="long_hold"}', values: '0x4 1x7 0x90'}
       - {series: 'locklab_locks_stuck{job="locklab", instance="a:8080", lock="fenced", cause="no_ttl"}', values: '0x100'}
-      - {series: 'locklab_lock_attempts_total{job="locklab", instance="a:8080", lock="safe", outcome="contended"}', values: '0+50x39 1950x60'}
-      - {series: 'locklab_lock_attempts_total{job="locklab", instance="a:8080", lock="fenced", outcome="contended"}', values: '0+50x39 1950x60'}
+      - {series: 'locklab_lock_purchases_total{job="locklab", instance="a:8080", lock="safe", contended="true"}', values: '0+50x39 1950x60'}
+      - {series: 'locklab_lock_purchases_total{job="locklab", instance="a:8080", lock="fenced", contended="true"}', values: '0+50x39 1950x60'}
     alert_rule_test:
       - {eval_time: 10s, alertname: LockStuck}
       - eval_time: 15s
@@ -189,32 +189,47 @@ tests:
   - name: 88 % do, too few try, or only one of two servers sees it
     interval: 1s
     input_series:
-      - {series: 'locklab_lock_attempts_total{job="locklab", instance="a:8080", lock="safe", outcome="contended"}', values: '0 880x300'}
-      - {series: 'locklab_lock_attempts_total{job="locklab", instance="a:8080", lock="safe", outcome="acquired"}', values: '0 120x300'}
-      - {series: 'locklab_lock_attempts_total{job="locklab", instance="a:8080", lock="fenced", outcome="contended"}', values: '0 51x300'}
-      - {series: 'locklab_lock_attempts_total{job="locklab", instance="a:8080", lock="fenced", outcome="acquired"}', values: '0 3x300'}
-      - {series: 'locklab_lock_attempts_total{job="locklab", instance="a:8080", lock="watchdog", outcome="contended"}', values: '0 500x300'}
-      - {series: 'locklab_lock_attempts_total{job="locklab", instance="a:8080", lock="watchdog", outcome="acquired"}', values: '0x300'}
-      - {series: 'locklab_lock_attempts_total{job="locklab", instance="b:8080", lock="watchdog", outcome="contended"}', values: '0x300'}
-      - {series: 'locklab_lock_attempts_total{job="locklab", instance="b:8080", lock="watchdog", outcome="acquired"}', values: '0 100x300'}
-      - {series: 'locklab_lock_attempts_total{job="locklab", instance="a:8080", lock="naive", outcome="contended"}', values: '0x300'}
-      - {series: 'locklab_lock_attempts_total{job="locklab", instance="a:8080", lock="naive", outcome="acquired"}', values: '0x300'}
+      - {series: 'locklab_lock_purchases_total{job="locklab", instance="a:8080", lock="safe", contended="true"}', values: '0 880x300'}
+      - {series: 'locklab_lock_purchases_total{job="locklab", instance="a:8080", lock="safe", contended="false"}', values: '0 120x300'}
+      - {series: 'locklab_lock_purchases_total{job="locklab", instance="a:8080", lock="fenced", contended="true"}', values: '0 51x300'}
+      - {series: 'locklab_lock_purchases_total{job="locklab", instance="a:8080", lock="fenced", contended="false"}', values: '0 3x300'}
+      - {series: 'locklab_lock_purchases_total{job="locklab", instance="a:8080", lock="watchdog", contended="true"}', values: '0 500x300'}
+      - {series: 'locklab_lock_purchases_total{job="locklab", instance="a:8080", lock="watchdog", contended="false"}', values: '0x300'}
+      - {series: 'locklab_lock_purchases_total{job="locklab", instance="b:8080", lock="watchdog", contended="true"}', values: '0x300'}
+      - {series: 'locklab_lock_purchases_total{job="locklab", instance="b:8080", lock="watchdog", contended="false"}', values: '0 100x300'}
+      - {series: 'locklab_lock_purchases_total{job="locklab", instance="a:8080", lock="naive", contended="true"}', values: '0x300'}
+      - {series: 'locklab_lock_purchases_total{job="locklab", instance="a:8080", lock="naive", contended="false"}', values: '0x300'}
     alert_rule_test:
       - {eval_time: 20s, alertname: HighContention}
       - {eval_time: 60s, alertname: HighContention}
     promql_expr_test:
       - eval_time: 20s
-        expr: 'round(job_lock:locklab_lock_contended_attempts_per_attempts:ratio_rate1m, 0.001)'
+        expr: 'round(job_lock:locklab_lock_contended_purchases_per_purchases:ratio_rate1m, 0.001)'
         exp_samples:
           - {labels: '{job="locklab", lock="fenced"}', value: 0.944}
           - {labels: '{job="locklab", lock="safe"}', value: 0.88}
           - {labels: '{job="locklab", lock="watchdog"}', value: 0.833}
 
+  - name: the retries of a few waiters raise the share of failed attempts, and not contention
+    interval: 1s
+    input_series:
+      - {series: 'locklab_lock_purchases_total{job="locklab", instance="a:8080", lock="safe", contended="true"}', values: '0+5x60'}
+      - {series: 'locklab_lock_purchases_total{job="locklab", instance="a:8080", lock="safe", contended="false"}', values: '0+5x60'}
+      - {series: 'locklab_lock_attempts_total{job="locklab", instance="a:8080", lock="safe", outcome="contended"}', values: '0+190x60'}
+      - {series: 'locklab_lock_attempts_total{job="locklab", instance="a:8080", lock="safe", outcome="acquired"}', values: '0+10x60'}
+    alert_rule_test:
+      - {eval_time: 60s, alertname: HighContention}
+    promql_expr_test:
+      - eval_time: 60s
+        expr: 'round(100 * job_lock:locklab_lock_contended_attempts_per_attempts:ratio_rate1m)'
+        exp_samples:
+          - {labels: '{job="locklab", lock="safe"}', value: 95}
+
   - name: a burst of ten seconds is seen
     interval: 1s
     input_series:
-      - {series: 'locklab_lock_attempts_total{job="locklab", instance="a:8080", lock="safe", outcome="contended"}', values: '0+95x10 950x300'}
-      - {series: 'locklab_lock_attempts_total{job="locklab", instance="a:8080", lock="safe", outcome="acquired"}', values: '0+5x10 50x300'}
+      - {series: 'locklab_lock_purchases_total{job="locklab", instance="a:8080", lock="safe", contended="true"}', values: '0+95x10 950x300'}
+      - {series: 'locklab_lock_purchases_total{job="locklab", instance="a:8080", lock="safe", contended="false"}', values: '0+5x10 50x300'}
     alert_rule_test:
       - eval_time: 20s
         alertname: HighContention
@@ -222,7 +237,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
               summary: 'High contention on safe'
-              description: '95% of attempts to acquire lock=safe found it held in the last minute. More clients will not sell more.'
+              description: '95% of purchases with lock=safe found the lock held, or waited behind another purchase, in the last minute. More clients will not sell more.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#highcontention'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 60s
@@ -231,7 +246,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
               summary: 'High contention on safe'
-              description: '95% of attempts to acquire lock=safe found it held in the last minute. More clients will not sell more.'
+              description: '95% of purchases with lock=safe found the lock held, or waited behind another purchase, in the last minute. More clients will not sell more.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#highcontention'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
 

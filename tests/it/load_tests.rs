@@ -92,12 +92,33 @@ async fn summaries_give_contention_and_the_retries_of_the_server() {
     assert!(retries > 0.0);
     assert_eq!(run.report["retries"].as_f64(), Some(retries));
     let words = run.text.split_whitespace().collect::<Vec<_>>().join(" ");
-    let lines = format!("contention 75% of purchases met a held lock retries {retries} ");
+    let lines =
+        format!("contention 75% of purchases found the lock held, or queued retries {retries} ");
     assert!(words.contains(&lines), "{}", run.text);
 
-    for unmeasured in ["RETRY=fifo", "LOCK=optimistic"] {
-        let run = k6(&server.url, "oversell-test.js", &["VUS=4", "TTL=60s", unmeasured]).await;
-        assert_eq!(run.assert_exit_code(0).report.get("contention"), Some(&json!(null)));
+    let run = k6(&server.url, "oversell-test.js", &["VUS=4", "LOCK=optimistic"]).await;
+    assert_eq!(run.assert_exit_code(0).report.get("contention"), Some(&json!(null)));
+}
+
+/// An older server lacks `contended`, and its responses do not show a wait in a queue.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn contention_is_inferred_only_if_the_server_does_not_send_it() {
+    let _cpu = reserve(Share::Core).await;
+    for (contended, retry, expected) in [
+        (Some(false), "RETRY=jitter", json!(0)),
+        (None, "RETRY=jitter", json!(1)),
+        (None, "RETRY=fifo", json!(null)),
+    ] {
+        let mut response = answer();
+        response["retries"] = json!(1);
+        if let Some(contended) = contended {
+            response["contended"] = json!(contended);
+        }
+        let stub = Stub::start(&response).await;
+        let run = k6(&stub.url, "oversell-test.js", &["VUS=2", retry]).await;
+        assert_eq!(run.assert_exit_code(0).report["contention"], expected, "{retry}");
     }
 }
 

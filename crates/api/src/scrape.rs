@@ -44,11 +44,10 @@ const STRATEGY_METRICS: &[(&Definition, Read<Counts>)] = &[
             it.purchases[*outcome] = value;
         }
     }),
-    (&def::LOCK_ATTEMPTS, |it, labels, value| {
-        it.attempts += value;
-        if ["contended", "split"].contains(&labels.get("outcome")) {
-            it.contended += value;
-        }
+    (&def::LOCK_ATTEMPTS, |it, _, value| it.attempts += value),
+    (&def::LOCK_PURCHASES, |it, labels, value| match labels.get("contended") {
+        "true" => it.contended += value,
+        _ => it.uncontended += value,
     }),
     (&def::PURCHASE_RETRIES, |it, _, value| it.retries += value),
     (&def::LOCK_TTL_VIOLATIONS, |it, _, value| it.violations += value),
@@ -144,9 +143,12 @@ impl Buckets {
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Counts {
     pub purchases: EnumMap<Outcome, f64>,
+    /// Acquire attempts. They show that a strategy is in use before any of its purchases has ended.
     pub attempts: f64,
-    /// Tries that found the lock held.
+    /// Purchases that found the lock held, or waited behind another purchase.
     pub contended: f64,
+    /// The other purchases that asked for a lock.
+    pub uncontended: f64,
     pub retries: f64,
     /// Leases that ended before their holders had finished.
     pub violations: f64,
@@ -185,9 +187,22 @@ impl Counts {
         self.age.merge(&other.age, factor);
     }
 
-    fn numbers(&mut self) -> [&mut f64; 6] {
-        let Self { attempts, contended, retries, violations, oversold, lost_updates, .. } = self;
-        [attempts, contended, retries, violations, oversold, lost_updates]
+    fn numbers(&mut self) -> [&mut f64; 7] {
+        [
+            &mut self.attempts,
+            &mut self.contended,
+            &mut self.uncontended,
+            &mut self.retries,
+            &mut self.violations,
+            &mut self.oversold,
+            &mut self.lost_updates,
+        ]
+    }
+
+    /// The share of contended purchases. `None` if no purchase asked for a lock.
+    pub fn contention(&self) -> Option<f64> {
+        let all = self.contended + self.uncontended;
+        (all > 0.0).then(|| self.contended / all)
     }
 
     pub fn all(&self) -> f64 {

@@ -32,7 +32,7 @@ const CHECKS: [(&str, &str); 12] = [
     ("LockMisused", "a purchase is told to misuse its lock"),
     ("LockStuck", "a lock that is never released blocks a product"),
     ("HoldNearTtl", "locks are held for most of their TTL"),
-    ("HighContention", "the lock is nearly always held"),
+    ("HighContention", "over 90% of purchases find the lock held, or queue for it"),
     ("LockWaitHigh", "the p99 wait for a lock exceeds 1 s"),
     ("LocklabSaturated", "Locklab has more work than CPU"),
     ("RequestsShed", "Locklab rejects purchases to limit its load"),

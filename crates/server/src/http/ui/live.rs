@@ -268,7 +268,7 @@ fn row(id: StrategyKey, counts: &Counts) -> Markup {
         fault(counts.oversold),
         fault(counts.lost_updates),
         fault(counts.violations),
-        measure((counts.attempts > 0.0).then(|| percent(counts.contended / counts.attempts))),
+        measure(counts.contention().map(percent)),
         count(counts.retries),
         measure(counts.wait.mean().map(millis)),
         measure(p99(&counts.wait, millis)),
@@ -339,7 +339,7 @@ mod tests {
         let mut reading = Scrape::default();
         reading.strategies[StrategyId::None].oversold = 68.0;
         reading.strategies[StrategyId::Naive].oversold = 4.0;
-        reading.strategies[StrategyId::Safe].attempts = 100.0;
+        reading.strategies[StrategyId::Safe].uncontended = 1.0;
         reading.strategies[StrategyId::Safe].contended = 99.0;
         for id in [StrategyId::None, StrategyId::Naive, StrategyId::Safe] {
             reading.strategies[id].purchases[Outcome::Sold] = 69.0;

@@ -38,9 +38,9 @@ const CHARTS: [Chart; 8] = [
     Chart {
         id: "live-contention",
         title: "Contention",
-        description: "Share of attempts that found the lock taken, without retry=fifo handovers",
+        description: "Share of purchases that found the lock held, or waited behind another",
         unit: "%",
-        lines: |steps| by_strategy(steps, |it| 100.0 * it.contended / it.attempts),
+        lines: |steps| by_strategy(steps, |it| 1e2 * it.contention().unwrap_or(NO_DATA)),
         limit: None,
     },
     Chart {

@@ -36,15 +36,15 @@ pub fn expiry(strategy: &Strategy) -> &'static str {
 pub fn contention(strategy: &Strategy) -> &'static str {
     match strategy.store {
         Store::Redis => {
-            "Most attempts find the lock taken. Shorten the critical section, spread the load \
+            "More clients will not sell more. Shorten the critical section, spread the load \
              over more products, or use `lock=atomic`, which needs no lock."
         }
         Store::Postgres => {
-            "Most attempts find the lock taken. Shorten the critical section, spread the load \
+            "More clients will not sell more. Shorten the critical section, spread the load \
              over more products, or use `lock=postgres-atomic`, which needs no separate lock."
         }
         Store::MySql => {
-            "Most attempts find the lock taken. Shorten the critical section, spread the load \
+            "More clients will not sell more. Shorten the critical section, spread the load \
              over more products, or use `lock=mysql-atomic`, which needs no separate lock."
         }
     }

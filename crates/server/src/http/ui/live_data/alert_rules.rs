@@ -12,10 +12,9 @@ use locklab_shop::strategy::{Expected, Strategy};
 const LONG_WINDOW: Duration = Duration::from_secs(300);
 pub const SHORT_WINDOW: Duration = Duration::from_secs(60);
 
-/// Contention is high if more than this fraction of over `ATTEMPTS_MIN` attempts found the lock
-/// held.
+/// Contention is high above this share of over `PURCHASES_MIN` purchases.
 const CONTENTION_THRESHOLD: f64 = 0.9;
-const ATTEMPTS_MIN: f64 = 60.0;
+const PURCHASES_MIN: f64 = 60.0;
 /// The threshold for the p99 wait, in seconds.
 const WAIT_THRESHOLD: f64 = 1.0;
 /// The threshold for the p99 hold time, as a fraction of the TTL.
@@ -171,8 +170,8 @@ fn latency_alerts(strategy: &Strategy, counts: &Counts) -> Vec<Alert> {
         let what = format!("`lock={}` has {finding}", strategy.name);
         alerts.push(Alert { alert, what, fix, severity: Severity::Warning });
     };
-    let contention = counts.contended / counts.attempts;
-    if counts.attempts > ATTEMPTS_MIN && contention > CONTENTION_THRESHOLD {
+    let contention = counts.contention().unwrap_or_default();
+    if counts.contended + counts.uncontended > PURCHASES_MIN && contention > CONTENTION_THRESHOLD {
         let finding = format!("{:.0}% contention", contention * 100.0);
         add("HighContention", finding, advice::contention(strategy));
     }

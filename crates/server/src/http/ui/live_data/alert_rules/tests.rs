@@ -40,10 +40,10 @@ fn thresholds_match_the_prometheus_rules() {
         ("LocklabSaturated", format!("increase1m >= {TURNS_MIN}")),
         ("LocklabSaturated", format!("> {LOCK_TIME_FACTOR} * sum without (gate)")),
         ("RequestsShed", "{reason!=\"draining\"}[1m]) > 0".to_owned()),
-        ("HighContention", format!("ratio_rate1m > {CONTENTION_THRESHOLD}")),
+        ("HighContention", format!("per_purchases:ratio_rate1m > {CONTENTION_THRESHOLD}")),
         (
             "HighContention",
-            format!("attempts:rate1m > {}", ATTEMPTS_MIN / SHORT_WINDOW.as_secs_f64()),
+            format!("purchases:rate1m > {}", PURCHASES_MIN / SHORT_WINDOW.as_secs_f64()),
         ),
         ("LockWaitHigh", format!("p99_rate1m > {WAIT_THRESHOLD}")),
         ("LockWaitHigh", format!("[1m])) >= {SAMPLES_MIN}")),
@@ -92,9 +92,8 @@ fn no_alert_recommends_what_the_strategy_already_has() {
     for (strategy, oversold) in STRATEGIES.iter().flat_map(|it| [(it, 1.0), (it, 99.0)]) {
         let mut counts = histograms(&[3.4; 20]);
         (counts.oversold, counts.lost_updates, counts.violations) = (oversold, oversold, 20.0);
-        // Only a lock has attempts.
-        counts.attempts = if strategy.has_lock() { 100.0 } else { 0.0 };
-        counts.contended = counts.attempts;
+        let waits = strategy.has_lock() || strategy.locks_rows() || strategy.name == "queue";
+        counts.contended = if waits { 100.0 } else { 0.0 };
         for Alert { alert, fix, .. } in
             [safety_alerts(strategy, &counts), latency_alerts(strategy, &counts)].concat()
         {
