@@ -60,6 +60,7 @@ const STRATEGY_METRICS: &[(&Definition, Read<Counts>)] = &[
     }),
     (&def::LOCK_WAIT, |it, labels, value| it.wait.read(labels, value)),
     (&def::LOCK_HOLD, |it, labels, value| it.hold.read(labels, value)),
+    (&def::LOCK_HOLD_LAG, |it, labels, value| it.hold_lag.read(labels, value)),
     (&def::LOCK_HOLD_TTL_RATIO, |it, labels, value| it.age.read(labels, value)),
 ];
 
@@ -161,6 +162,8 @@ pub struct Counts {
     pub wait: Buckets,
     /// How long buyers held the lock, in seconds.
     pub hold: Buckets,
+    /// The part of each hold that was event loop lag, in seconds.
+    pub hold_lag: Buckets,
     /// The age of leases at their release, as a part of their ttl.
     pub age: Buckets,
 }
@@ -184,6 +187,7 @@ impl Counts {
         self.mistakes.retain(|_, count| *count > 0.0);
         self.wait.merge(&other.wait, factor);
         self.hold.merge(&other.hold, factor);
+        self.hold_lag.merge(&other.hold_lag, factor);
         self.age.merge(&other.age, factor);
     }
 

@@ -189,6 +189,8 @@ async fn the_k6_demo_fills_the_overview() {
         "TTL violations, running total",
         "Retries",
         "Retries per second, by strategy",
+        "Mean hold time, and Locklab's own delay",
+        "Event loop lag by instance",
     ] {
         let query = queries.iter().find(|it| it.at == format!("overview.json: {panel} (A)"));
         until(panel, async || lab.fault(query.unwrap()).await.is_none()).await;

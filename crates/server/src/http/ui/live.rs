@@ -220,7 +220,7 @@ fn p99(buckets: &Buckets, unit: fn(f64) -> String) -> Option<String> {
     })
 }
 
-const COLUMNS: [&str; 12] = [
+const COLUMNS: [&str; 13] = [
     "Requests",
     "Sold",
     "Oversold",
@@ -231,6 +231,7 @@ const COLUMNS: [&str; 12] = [
     "Wait, mean",
     "Wait, p99",
     "Hold, mean",
+    "Own delay, mean",
     "Hold, p99",
     "TTL used, p99",
 ];
@@ -250,8 +251,9 @@ fn strategies(series_store: &TimeSeriesStore) -> Markup {
                 }
                 p.note {
                     "Wait time is how long a request takes to get the lock. Hold time is how long \
-                     the request keeps the lock. Means are exact. Each p99 is an estimate, rounded \
-                     up to the upper bound of its histogram bucket."
+                     the request keeps the lock. Own delay is the part of the hold time in which \
+                     the request waited for Locklab's CPU, and is estimated from samples. The other \
+                     means are exact. Each p99 is rounded up to the bound of its histogram bucket."
                 }
             }
         }
@@ -273,6 +275,7 @@ fn row(id: StrategyKey, counts: &Counts) -> Markup {
         measure(counts.wait.mean().map(millis)),
         measure(p99(&counts.wait, millis)),
         measure(counts.hold.mean().map(millis)),
+        measure(counts.hold_lag.mean().map(millis)),
         measure(p99(&counts.hold, millis)),
         measure(p99(&counts.age, percent)),
     ];

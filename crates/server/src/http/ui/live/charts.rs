@@ -20,6 +20,8 @@ const CHART_WIDTH: i32 = 356;
 pub const MARK: char = '▼';
 /// The value of a point at which nothing was measured. The line has a gap there.
 const NO_DATA: f64 = f64::NAN;
+/// The style of a line in the colour of text, which no strategy has.
+const INK: usize = 4;
 
 pub struct Chart {
     pub id: &'static str,
@@ -34,7 +36,7 @@ pub struct Chart {
 /// The lines of a chart, each with the index of its style.
 type Lines = Vec<(usize, Curve)>;
 
-const CHARTS: [Chart; 8] = [
+const CHARTS: [Chart; 9] = [
     Chart {
         id: "live-contention",
         title: "Contention",
@@ -81,6 +83,14 @@ const CHARTS: [Chart; 8] = [
         description: "Estimated p99",
         unit: "ms",
         lines: |steps| by_strategy(steps, |it| 1e3 * it.wait.quantile(0.99).unwrap_or(NO_DATA)),
+        limit: None,
+    },
+    Chart {
+        id: "live-hold",
+        title: "Hold time",
+        description: "Mean by strategy, and the part of all holds that was a wait for Locklab's CPU",
+        unit: "ms",
+        lines: hold_times,
         limit: None,
     },
     Chart {
@@ -140,11 +150,29 @@ fn by_outcome(steps: &[Step]) -> Lines {
     outcomes.chain(line(Outcome::VARIANTS.len(), "shed", &|step| step.load.all_shed())).collect()
 }
 
-fn scheduler_wait(steps: &[Step]) -> Lines {
-    let point = |step: &Step| (step.at, 1e3 * step.load.scheduler_wait.mean().unwrap_or(NO_DATA));
+/// A line in milliseconds, unless it would have no point.
+fn durations(steps: &[Step], name: &str, seconds: fn(&Step) -> Option<f64>) -> Option<Curve> {
+    let point = |step: &Step| (step.at, 1e3 * seconds(step).unwrap_or(NO_DATA));
     let points: Vec<(f64, f64)> = steps.iter().map(point).collect();
-    let has_data = points.iter().any(|(_, wait)| wait.is_finite());
-    Vec::from_iter(has_data.then(|| (0, Curve { name: "all purchases".to_owned(), points })))
+    let has_data = points.iter().any(|(_, value)| value.is_finite());
+    has_data.then(|| Curve { name: name.to_owned(), points })
+}
+
+fn scheduler_wait(steps: &[Step]) -> Lines {
+    let line = durations(steps, "all purchases", |step| step.load.scheduler_wait.mean());
+    Vec::from_iter(line.map(|line| (0, line)))
+}
+
+/// All strategies share the event loop, so its delay has one line.
+fn hold_times(steps: &[Step]) -> Lines {
+    let own_delay = durations(steps, "Locklab's own delay", |step| {
+        let mut all = Counts::default();
+        step.strategies.values().flatten().for_each(|counts| all.merge(counts));
+        all.hold_lag.mean()
+    });
+    let mut lines = by_strategy(steps, |it| 1e3 * it.hold.mean().unwrap_or(NO_DATA));
+    lines.extend(own_delay.map(|line| (INK, line)));
+    lines
 }
 
 fn by_strategy(steps: &[Step], value: fn(&Counts) -> f64) -> Lines {
@@ -189,7 +217,10 @@ mod tests {
 
     use super::*;
     use locklab_api::scrape::Scrape;
-    use locklab_shop::strategy::StrategyId;
+    use locklab_shop::{
+        metrics::{definitions as def, exporter::Exporter},
+        strategy::StrategyId,
+    };
 
     #[test]
     fn retries_are_a_rate_and_ttl_violations_a_total() {
@@ -209,6 +240,28 @@ mod tests {
         };
         assert_eq!(peaks("live-retries"), ["safe 30", "fenced 0"]);
         assert_eq!(peaks("live-violations"), ["safe 0", "fenced 8"]);
+    }
+
+    #[test]
+    fn own_delay_is_drawn_beside_the_hold_times() {
+        let exporter = Exporter::default();
+        let mut store = TimeSeriesStore::default();
+        let start = Instant::now();
+        store.add(start, Scrape::default(), BTreeMap::new());
+        for (lock, hold, lag) in [("safe", 0.5, 0.125), ("postgres-row", 1.0, 0.375)] {
+            let labels = [("lock", lock)];
+            def::LOCK_HOLD.histogram(exporter.registry(), &labels).record(hold);
+            def::LOCK_HOLD_LAG.histogram(exporter.registry(), &labels).record(lag);
+            def::PURCHASE_RETRIES.counter(exporter.registry(), &labels).increment(1);
+        }
+        let reading = Scrape::of(&exporter.render_overview());
+        store.add(start + Duration::from_secs(1), reading, BTreeMap::new());
+        let lines = hold_times(&TimeAxis::of(&store).steps());
+        let lines = Vec::from_iter(lines.iter().map(|(_, it)| (it.name.as_str(), it.points[0].1)));
+        assert_eq!(
+            lines,
+            [("safe", 500.0), ("postgres-row", 1000.0), ("Locklab's own delay", 250.0)]
+        );
     }
 
     #[test]
