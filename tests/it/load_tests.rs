@@ -5,6 +5,7 @@
 //! more than its first purchase lasts four seconds, which is longer than a stall.
 
 mod comparisons;
+mod contention;
 mod demo;
 mod distributed;
 mod failover;
@@ -78,48 +79,6 @@ async fn oversell_reports_buyers_turned_away_unless_they_retry() {
     let retrying = [&race[..], &["RETRY=jitter", "DELAY=100ms"]].concat();
     let run = k6(&server.url, "oversell-test.js", &retrying).await;
     run.assert_exit_code(0).assert_verdict("PASS: 6 of 500 sold, none oversold\n");
-}
-
-#[tokio::test]
-#[ignore = "slow"]
-#[cfg(feature = "slow-tests")]
-async fn summaries_give_contention_and_the_retries_of_the_server() {
-    let _cpu = reserve(Share::Core).await;
-    let server = Server::start(&[]);
-    let race = ["VUS=4", "TTL=60s", "RETRY=fixed", "WAIT=3s", "BASE=50ms"];
-    let run = overlapping(&server, 4, "oversell-test.js", &race).await;
-    let retries = server.metric("locklab_purchase_retries_total{lock=\"safe\"}").await;
-    assert!(retries > 0.0);
-    assert_eq!(run.report["retries"].as_f64(), Some(retries));
-    let words = run.text.split_whitespace().collect::<Vec<_>>().join(" ");
-    let lines =
-        format!("contention 75% of purchases found the lock held, or queued retries {retries} ");
-    assert!(words.contains(&lines), "{}", run.text);
-
-    let run = k6(&server.url, "oversell-test.js", &["VUS=4", "LOCK=optimistic"]).await;
-    assert_eq!(run.assert_exit_code(0).report.get("contention"), Some(&json!(null)));
-}
-
-/// An older server lacks `contended`, and its responses do not show a wait in a queue.
-#[tokio::test]
-#[ignore = "slow"]
-#[cfg(feature = "slow-tests")]
-async fn contention_is_inferred_only_if_the_server_does_not_send_it() {
-    let _cpu = reserve(Share::Core).await;
-    for (contended, retry, expected) in [
-        (Some(false), "RETRY=jitter", json!(0)),
-        (None, "RETRY=jitter", json!(1)),
-        (None, "RETRY=fifo", json!(null)),
-    ] {
-        let mut response = answer();
-        response["retries"] = json!(1);
-        if let Some(contended) = contended {
-            response["contended"] = json!(contended);
-        }
-        let stub = Stub::start(&response).await;
-        let run = k6(&stub.url, "oversell-test.js", &["VUS=2", retry]).await;
-        assert_eq!(run.assert_exit_code(0).report["contention"], expected, "{retry}");
-    }
 }
 
 #[tokio::test]

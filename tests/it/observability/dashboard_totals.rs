@@ -113,6 +113,37 @@ fn totals_are_exact_unless_a_process_restarted() {
     }));
 }
 
+/// Nine of ten purchases wait, and their retries fail 99 of 100 attempts.
+#[test]
+fn contention_is_a_share_of_purchases() {
+    let series = |name: &str, label: &str, step: u32| {
+        let series =
+            format!(r#"locklab_lock_{name}_total{{job="x", instance="x", lock="x", {label}}}"#);
+        json!({ "series": series, "values": format!("0+{step}x6") })
+    };
+    let input = [
+        series("purchases", r#"contended="true""#, 9),
+        series("purchases", r#"contended="false""#, 1),
+        series("attempts", r#"outcome="contended""#, 99),
+        series("attempts", r#"outcome="acquired""#, 1),
+    ];
+    let shares = queries(|it| it.expr.contains("contended"));
+    assert_eq!(shares.len(), 5);
+    run(shares.iter().map(|query| {
+        let minute = Duration::from_secs(60);
+        let mut expr = with_durations(&query.expr, minute, minute);
+        for variable in ["$job", "$instance", "$lock"] {
+            expr = expr.replace(variable, "x");
+        }
+        let test = json!({
+            "expr": format!("round(100 * sum({expr}))"),
+            "eval_time": "60s",
+            "exp_samples": [{ "labels": "{}", "value": 90 }],
+        });
+        json!({ "name": query.at, "interval": "10s", "input_series": input, "promql_expr_test": [test] })
+    }));
+}
+
 /// Without a series, Grafana ignores `noValue`, and says "Data does not have a time field".
 #[test]
 fn state_timelines_have_a_series_without_any_data() {
