@@ -7,12 +7,12 @@ import { Gauge } from 'k6/metrics';
 import { LOCK, busyNotes, elapsed, makeArrival, makeShop, vusFor } from './lib/arrivals.js';
 import { markUnused, seconds, wholeNumber } from './lib/config.js';
 import { guarded } from './lib/errors.js';
-import { factsOf, statistic } from './lib/facts.js';
+import { factsOf, lockWaitShare, statistic } from './lib/facts.js';
 import { flagLoad, loadText, registerOptions } from './lib/load-flags.js';
 import { allOf, openLoadThresholds, reportOnly } from './lib/metrics.js';
 import { runOptions } from './lib/run.js';
 import { countSchedulerWait, readScheduler, saturationOf, schedulerFacts, schedulerNotes } from './lib/scheduler.js';
-import { summaryOfOne } from './lib/summary.js';
+import { isLockBound, summaryOfOne } from './lib/summary.js';
 import { cellOf, ms } from './lib/text.js';
 import { salesUnderLoadOf } from './lib/verdicts.js';
 
@@ -87,6 +87,8 @@ export function handleSummary(data) {
   const percentiles = ['p50', 'p95', 'p99'].map((it) => `${it} ${cellOf(latency && ms(latency[it], ' ms'))}`);
   const reached = `${rate} purchases/s${soldRate < rate ? ` (${soldRate}/s sold)` : ''}, ${percentiles.join(', ')}` +
     saturationOf(data.metrics);
+  const lockWaits = isLockBound(data.metrics)
+    ? `; lock waits were ${Math.round(100 * lockWaitShare(data.metrics))}% of the latency` : '';
   const load = closedLoop();
   const offered = load ? `${loadText(load)} in a closed loop` : `${RATE} purchases/s for ${DURATION_S} s`;
   const loopNotes = load ? ['A closed loop slows down with the server, which hides tail latency. ' +
@@ -100,7 +102,7 @@ export function handleSummary(data) {
     facts: { reached_rate: rate, sold_rate: soldRate, ...schedulerFacts(data.metrics) },
     more: [[], ['throughput', `${rate}/s`, `${load ? '' : `of ${RATE}/s offered; `}${soldRate}/s sold`]],
     passed: () => `${reached}; ${salesUnderLoadOf(data.metrics)}`,
-    failed: (reasons) => `${reasons}; reached ${reached}`,
+    failed: (reasons) => `${reasons}; reached ${reached}${lockWaits}`,
     notes: [...schedulerNotes(data.metrics), ...loopNotes, ...busyNotes(data), ...SHOP.notes],
   });
 }

@@ -97,6 +97,21 @@ async fn breakpoint_blames_the_lock_only_if_purchases_wait_for_it() {
     assert_eq!(idle.assert_output("says nothing about the lock").report["lock_bound"], false);
 }
 
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_failed_load_test_says_if_lock_waits_were_its_latency() {
+    let _cpu = reserve(Share::Core).await;
+    for (wait_ms, is_named) in [(60_000, true), (0, false)] {
+        let mut response = answer();
+        response["wait_ms"] = json!(wait_ms);
+        let stub = Stub::with_purchases(&response, |_| Purchase::Slow(10)).await;
+        let load = ["--vus=1", "--iterations=2", "PRODUCTS=1", "P95_MS=1"];
+        let run = k6(&stub.url, "high-load-test.js", &load).await.assert_verdict("FAIL: latency");
+        assert_eq!(run.text.contains("; lock waits were "), is_named, "{}", run.text);
+    }
+}
+
 /// After half of the idle timeout, a GET precedes the next purchase. k6 retries that GET if the
 /// server closes the connection just then, which it would not do for a POST.
 #[tokio::test]
