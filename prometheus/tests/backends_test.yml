@@ -125,7 +125,7 @@ tests:
       - {series: 'locklab_backend_request_duration_seconds_bucket{job="locklab", instance="a:8080", backend="other", op="read", outcome="ok", le="0.05"}', values: '0+98x150 14700x200'}
       - {series: 'locklab_backend_request_duration_seconds_bucket{job="locklab", instance="a:8080", backend="other", op="read", outcome="ok", le="0.1"}', values: '0+100x150 15000x200'}
       - {series: 'locklab_backend_request_duration_seconds_bucket{job="locklab", instance="a:8080", backend="other", op="read", outcome="ok", le="+Inf"}', values: '0+100x150 15000x200'}
-      - {series: 'locklab_backend_request_duration_seconds_count{job="locklab", instance="a:8080", backend="other", op="read", outcome="ok"}', values: '0 99x60 198x300'}
+      - {series: 'locklab_backend_request_duration_seconds_count{job="locklab", instance="a:8080", backend="other", op="read", outcome="ok"}', values: '0 95x60 190x300'}
     alert_rule_test:
       - {eval_time: 20s, alertname: BackendSlow}
       - {eval_time: 60s, alertname: BackendSlow}

@@ -664,7 +664,7 @@ tests:
     interval: 1s
     input_series:
       - {series: 'locklab_strategy_info{job="locklab", instance="a:8080", lock="safe", expected="exact_within_ttl"}', values: '1x410'}
-      - {series: 'locklab_lock_ttl_violations_total{job="locklab", instance="a:8080", lock="safe", stage="work"}', values: '0x399 10x10'}
+      - {series: 'locklab_lock_ttl_violations_total{job="locklab", instance="a:8080", lock="safe", stage="work"}', values: '0x9 5x389 15x10'}
       - {series: 'locklab_lock_hold_seconds_count{job="locklab", instance="a:8080", lock="safe"}', values: '0x9 99999x389 100099x10'}
     alert_rule_test:
       - eval_time: 400s
