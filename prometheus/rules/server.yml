@@ -94,7 +94,7 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} is shedding load'
           description: >-
-            {{ $labels.instance }} rejected purchases (about {{ printf "%.0f" $value }} in the last minute, reason:
+            {{ $labels.instance }} rejected requests (about {{ printf "%.0f" $value }} in the last minute, reason:
             {{ $labels.reason }}). Latencies cover only admitted requests.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#requestsshed
           dashboard: http://127.0.0.1:3000/d/locklab-overview

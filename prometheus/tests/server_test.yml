@@ -160,7 +160,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', reason: overload}
             exp_annotations:
               summary: 'a:8080 is shedding load'
-              description: 'a:8080 rejected purchases (about 1 in the last minute, reason: overload). Latencies cover only admitted requests.'
+              description: 'a:8080 rejected requests (about 1 in the last minute, reason: overload). Latencies cover only admitted requests.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#requestsshed'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
       - eval_time: 60s
@@ -169,7 +169,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', reason: overload}
             exp_annotations:
               summary: 'a:8080 is shedding load'
-              description: 'a:8080 rejected purchases (about 1 in the last minute, reason: overload). Latencies cover only admitted requests.'
+              description: 'a:8080 rejected requests (about 1 in the last minute, reason: overload). Latencies cover only admitted requests.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#requestsshed'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview'
       - {eval_time: 80s, alertname: RequestsShed}

@@ -798,7 +798,7 @@ spec:
           annotations:
             summary: '{{ $labels.instance }} is shedding load'
             description: >-
-              {{ $labels.instance }} rejected purchases (about {{ printf "%.0f" $value }} in the last minute, reason:
+              {{ $labels.instance }} rejected requests (about {{ printf "%.0f" $value }} in the last minute, reason:
               {{ $labels.reason }}). Latencies cover only admitted requests.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#requestsshed
             dashboard: http://grafana.monitoring.svc/d/locklab-overview

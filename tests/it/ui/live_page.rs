@@ -216,7 +216,7 @@ async fn shed_purchases_are_shown() {
     let held = server.hold("/purchase?lock=safe&ttl=60s", "work").await;
     server.post("/purchase?lock=atomic").await.with_status(503);
     held.resume().await;
-    let shed = "Locklab shed 1 purchase, because too many were in flight";
+    let shed = "Locklab shed 1 request, because it was at a resource limit";
     until(shed, async || server.get("/problems").await.text.contains(shed)).await;
     let live = server.get("/live").await.text;
     assert!(live.contains(shed) && live.contains("<dt>Requests shed</dt><dd>1</dd>"), "{live}");

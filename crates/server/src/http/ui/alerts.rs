@@ -35,7 +35,7 @@ const CHECKS: [(&str, &str); 12] = [
     ("HighContention", "over 90% of purchases find the lock held, or queue for it"),
     ("LockWaitHigh", "the p99 wait for a lock exceeds 1 s"),
     ("LocklabSaturated", "Locklab has more work than CPU"),
-    ("RequestsShed", "Locklab rejects purchases to limit its load"),
+    ("RequestsShed", "Locklab rejects requests to limit its load"),
     ("BackendDown", "a backend is unavailable"),
     ("BackendAlmostFull", "a backend is low on space"),
 ];

@@ -52,13 +52,18 @@ pub fn contention(strategy: &Strategy) -> &'static str {
 
 /// The cause and the fix for a `reason` of `locklab_requests_shed_total`.
 pub fn shedding(reason: &str) -> (&'static str, &'static str) {
-    let in_flight = "Use fewer clients, or raise `--max-in-flight`.";
     match reason {
         "queue_full" => (
             "the queue of `lock=queue` was too long",
             "Use fewer clients, send a longer `wait`, or raise `--queue-max`.",
         ),
-        "forsaken" => ("it was overloaded, and their clients had disconnected", in_flight),
-        _ => ("too many were in flight", in_flight),
+        "forsaken" => (
+            "it was overloaded, and their clients had disconnected",
+            "Use fewer clients, or raise `--max-in-flight`.",
+        ),
+        _ => (
+            "it was at a resource limit",
+            "Use fewer clients, or raise the limit that the 503 names, such as `--max-in-flight`.",
+        ),
     }
 }

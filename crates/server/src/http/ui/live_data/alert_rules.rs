@@ -193,7 +193,7 @@ fn latency_alerts(strategy: &Strategy, counts: &Counts) -> Vec<Alert> {
     alerts
 }
 
-/// Finds saturation and shed purchases. `lock_time` is the sum of all waits and holds, in seconds.
+/// Finds saturation and shed requests. `lock_time` is the sum of all waits and holds, in seconds.
 fn load_alerts(Load { scheduler_wait, shed }: &Load, lock_time: f64) -> Vec<Alert> {
     let is_significant =
         scheduler_wait.count() >= TURNS_MIN && lock_time <= LOCK_TIME_FACTOR * scheduler_wait.sum();
@@ -211,7 +211,8 @@ fn load_alerts(Load { scheduler_wait, shed }: &Load, lock_time: f64) -> Vec<Aler
     // A draining server rejects purchases on purpose.
     let shed = shed.iter().filter(|(reason, _)| *reason != "draining").map(|(reason, count)| {
         let (cause, fix) = advice::shedding(reason);
-        let what = format!("Locklab shed {}, because {cause}", purchases(*count));
+        let requests = counted(*count as u64, "request", "requests");
+        let what = format!("Locklab shed {requests}, because {cause}");
         Alert { alert: "RequestsShed", what, fix, severity: Severity::Warning }
     });
     saturated.into_iter().chain(shed).collect()
