@@ -68,6 +68,34 @@ async fn charts_are_legible_on_a_phone() {
     }
 }
 
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn no_line_of_the_events_is_cut_off() {
+    let browser = Browser::start().await;
+    let server = Server::start(&[]);
+    browser.open(&format!("{}/live", server.url)).await;
+    server.reset("p", 100).await;
+    for lock in ["none", "mutex", "naive", "safe", "watchdog", "optimistic", "atomic", "queue"] {
+        server.post(&format!("/purchase?product=p&lock={lock}&ttl=60s")).await;
+    }
+    wait_for_text(&browser, "lock=queue: 1 sold", true).await;
+    let check = "const list = document.querySelector('.events > div');\
+                 const edge = list.getBoundingClientRect().bottom;\
+                 const lines = [...list.querySelectorAll('li > span')].flatMap(span => {\
+                   const text = new Range();\
+                   text.selectNodeContents(span);\
+                   return [...text.getClientRects()];\
+                 });\
+                 return { hasMore: lines.some(it => it.top >= edge),\
+                          isCut: lines.some(it => it.top < edge && edge < it.bottom) }";
+    for width in [1280, 800, 320] {
+        browser.set_viewport(width, false).await;
+        let expected = json!({ "hasMore": true, "isCut": false });
+        assert_eq!(browser.eval(check).await, expected, "{width} px");
+    }
+}
+
 /// Sales and locks of other clients appear without a reload.
 #[tokio::test]
 #[ignore = "slow"]
