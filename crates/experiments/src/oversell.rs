@@ -212,12 +212,10 @@ fn comparison(runs: &[Run], contention: &[Option<f64>], strategies: usize) -> Pa
             format!("{:.1}", run.duration_ms),
         ]
     };
-    let mut title = "Purchase outcomes. Contention is the share of purchases that found the lock \
-        held, or waited behind another purchase"
-        .to_owned();
-    if runs.iter().any(|run| run.processes > 1) {
-        title += ". With several processes, it can be a lower bound";
-    }
+    let title = match runs.iter().any(|run| run.processes > 1) {
+        true => "Purchase outcomes (with several processes, contention is a lower bound)",
+        false => "Purchase outcomes",
+    };
     part.table(title, &columns, runs.iter().zip(contention).map(outcome_row).collect());
     let columns = ["strategy", "stock", "sold", "left", "oversold", "lost updates"];
     let counted = |run: &Run| {
