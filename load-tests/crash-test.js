@@ -108,7 +108,7 @@ export function handleSummary(data) {
   const slowest = recovered > 0 ? statistic(data.metrics, 'recovery_time', {}, 'max') : null;
   const unblocked = factsOf(data.metrics).outcomes.busy > 0 ? '' : '; no purchase was blocked by a crash';
   return summaryOfOne(data, {
-    experiment: `crash-test: ${counted(CRASHES, 'crash', 'crashes')} at ${STEP}, ` +
+    experiment: `crash-test: ${counted(CRASHES, 'crash', 'crashes')} at ${STEP}, TTL ${TTL_MS} ms, ` +
       `${RATE} purchases/s of background load`,
     lock: LOCK,
     facts: { step: STEP, crashes: CRASHES, recoveries: recovered, recovery_ms_max: slowest },

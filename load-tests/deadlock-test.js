@@ -102,7 +102,7 @@ export function handleSummary(data) {
   const deadlocked = statistic(data.metrics, 'deadlocks', {}, 'count');
   const { purchases, outcomes } = factsOf(data.metrics);
   return summaryOfOne(data, {
-    experiment: `deadlock-test: ${counted(PAIRS, 'pair')} of carts, order=${ORDER}`,
+    experiment: `deadlock-test: ${counted(PAIRS, 'pair')} of carts, order=${ORDER}, TTL ${TTL_MS} ms`,
     lock: LOCK,
     facts: { order: ORDER, deadlocks: deadlocked },
     more: [['deadlocks', deadlocked, 'carts that waited for a lease to expire']],

@@ -121,7 +121,7 @@ function passed(rows) {
 export function handleSummary(data) {
   return summaryOfMany(data, {
     experiment: `retry-comparison-test: ${RATE} purchases/s in bursts of ${HERD} for ` +
-      `${DURATION_S} s each, lock=${LOCK}`,
+      `${DURATION_S} s each, lock=${LOCK}, work ${DELAY_MS} ms`,
     tag: 'retry',
     lock: LOCK,
     values: POLICIES,

@@ -136,7 +136,7 @@ export function handleSummary(data) {
   const untried = LOCKS.filter(hadNoTurn);
   return summaryOfMany(data, {
     experiment: `strategy-comparison-test: ${RATE} purchases/s in bursts of ${herdOf(RATE)} ` +
-      `for ${DURATION_S} s each, ${STOCK} in stock, retry=${RETRY}`,
+      `for ${DURATION_S} s each, ${STOCK} in stock, work ${DELAY_MS} ms, retry=${RETRY}`,
     tag: 'lock',
     values: LOCKS,
     row: (_, lock) => strategies.find(({ name }) => name === lock),

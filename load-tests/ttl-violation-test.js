@@ -125,7 +125,8 @@ function defenceOf({ lock, ttl_violations: violations, outcomes }) {
 
 export function handleSummary(data) {
   return summaryOfMany(data, {
-    experiment: `ttl-violation-test: ${counted(VUS, 'client')}, 1 in stock`,
+    experiment: `ttl-violation-test: ${counted(VUS, 'client')}, 1 in stock, work ${DELAY_MS} ms, ` +
+      `TTL ${TTL_MS} ms`,
     tag: 'lock',
     values: LOCKS,
     passed: (rows) => `none oversold; ${rows.map(defenceOf).join('; ')}`,

@@ -54,7 +54,9 @@ export function titleOf({ experiment, settings, base_url: url }) {
   if (settings.length === 0) return [`${experiment}, ${url}`];
   const { delay, ttl, ...others } = settingsInWords(settings);
   const parameters = Object.entries(others).map(([name, value]) => `${name}=${value}`);
-  return [`${experiment}, work ${delay}, TTL ${ttl}, ${url}`, `Parameters: ${parameters.join(', ')}`];
+  // Some experiments repeat these two in their name, which CI servers select by.
+  const name = experiment.replace(/, (work|TTL) [\d.]+ ms/g, '');
+  return [`${name}, work ${delay}, TTL ${ttl}, ${url}`, `Parameters: ${parameters.join(', ')}`];
 }
 
 export const NOTHING_MEASURED = 'nothing was measured, because no purchase completed; see k6\'s log';
