@@ -18,11 +18,12 @@ use tokio::{
 use crate::support::{
     binary::{locklab, text},
     cpu_budget::{Share, reserve},
-    locklab_server::Server,
+    held_purchase::hold_at,
+    locklab_server::{Reply, Server},
     metrics::total,
     redis_server::Redis,
     repository::{read, root},
-    timeouts::{DEADLINE, SHORT_REDIS_TIMEOUT, SHORT_TIMEOUT},
+    timeouts::{DEADLINE, MEDIUM_TIMEOUT, SHORT_REDIS_TIMEOUT, SHORT_TIMEOUT},
 };
 
 const CONNECTIONS: usize = 2_000;
@@ -88,6 +89,27 @@ async fn flood_and_pause_are_not_an_outage() {
     // If a disconnected client still counted as a request, this one would be paced too.
     server.post("/purchase?product=p&lock=safe").await.assert_outcome("sold");
     assert_eq!(server.metric(GATE_WAIT).await, gate_wait);
+}
+
+/// Purchases are held with all the connections that they may use, and one more waits for one.
+#[tokio::test]
+#[ignore = "slow"]
+async fn full_redis_pool_is_not_an_outage() {
+    const POOL_SHARE: u32 = 1_008;
+    let _cpu = reserve(Share::Core).await;
+    raise_file_limit();
+    let (_redis, server) = Redis::with_server(&["--command-timeout", MEDIUM_TIMEOUT]).await;
+    server.reset_each(&["held", "other"], 1).await;
+    let held = format!("/purchase?product=held&lock=optimistic&wait=60s&{}", hold_at("work"));
+    let _held: Vec<_> = (0..POOL_SHARE).map(|_| server.begin(&held)).collect();
+    server.wait_for_paused(POOL_SHARE).await;
+    let patient = server.begin("/purchase?product=other&lock=optimistic&wait=60s");
+    server.wait_for_in_flight(POOL_SHARE + 1).await;
+
+    server.post("/purchase?product=other&lock=optimistic&wait=0").await.assert_outcome("busy");
+    assert_eq!(server.audit("other").await["sold"], 0, "an audit still gets a connection");
+    server.end_pauses();
+    Reply::to(patient).await.assert_outcome("sold");
 }
 
 /// Runs the commands of the manual's section on load generators, each after its reset.
