@@ -9,9 +9,11 @@ use reqwest::{Client, StatusCode};
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
     net::TcpStream,
+    task::JoinHandle,
 };
 
 use crate::support::{
+    backends::Backends,
     binary::{command_of, locklab},
     held_purchase::hold_at,
     locklab_server::Server,
@@ -102,6 +104,27 @@ async fn probes_are_answered_at_the_connection_limit() {
         rejected > 0.0 && total(&metrics, "locklab_requests_shed_total") >= rejected
     })
     .await;
+}
+
+/// More purchases wait for a locked row than the pool has connections.
+#[tokio::test]
+async fn hot_row_leaves_connections_to_other_products() {
+    const UNPACED: u32 = 64;
+    const WAITERS: u32 = 20;
+    let backends = Backends::with_postgres().await;
+    let server = backends.server(&[]);
+    server.reset_each(&["filler", "hot", "other"], 100).await;
+    let filler = format!("/purchase?product=filler&lock=none&{}", hold_at("work"));
+    let _fillers: Vec<_> = (0..UNPACED).map(|_| server.begin(&filler)).collect();
+    server.wait_for_paused(UNPACED).await;
+    let holder = server.hold("/purchase?product=hot&lock=postgres-row", "work").await;
+    let waiters: Vec<_> =
+        (0..WAITERS).map(|_| server.begin("/purchase?product=hot&lock=postgres-atomic")).collect();
+    server.wait_for_in_flight(UNPACED + 1 + WAITERS).await;
+
+    server.post("/purchase?product=other&lock=safe-postgres").await.assert_outcome("sold");
+    assert!(!waiters.iter().any(JoinHandle::is_finished), "it did not wait for their timeout");
+    holder.resume().await.assert_outcome("sold");
 }
 
 /// Neither a 404 nor a 409 is an error of the server.

@@ -14,7 +14,11 @@ mod transaction;
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use tokio::{sync::Mutex, time::Duration};
+use tokio::{
+    sync::Mutex,
+    time::{Duration, Instant},
+};
+use tokio_util::sync::CancellationToken;
 
 pub use self::transaction::{Change, ProductRow, ReadMode, Selling, Transaction, look};
 use self::{generations::GenerationReader, idempotency::CleanupState, reset::RESET_WAIT};
@@ -35,7 +39,10 @@ use locklab_locks::{
     },
     error::BackendError,
     token::OwnerToken,
-    wait::admission::Admission,
+    wait::{
+        admission::{Admission, Permit},
+        pacing,
+    },
 };
 
 /// How often a refused take looks at the row at most, to try again if that has enough units.
@@ -70,6 +77,19 @@ impl SqlStock {
     #[must_use]
     pub fn client(&self) -> &Arc<SqlClient> {
         &self.client
+    }
+
+    /// Under overload, waits for these rows' share of the pool. Otherwise the takes of one hot row
+    /// would fill the pool and its queue, and purchases of other products would time out.
+    async fn admit_take(&self, items: &[Item]) -> Result<Option<Permit>, BackendError> {
+        if !pacing::is_active() {
+            return Ok(None);
+        }
+        let products = items.iter().map(|item| item.product.clone()).collect();
+        let until = Instant::now() + self.client.timeout();
+        let permit = self.admission.admit(products, until, &CancellationToken::new()).await;
+        let reason = "earlier purchases were still waiting for the row";
+        permit.map(Some).ok_or_else(|| BackendError::no_capacity(self.client.name(), reason))
     }
 
     /// Begins a transaction that waits for each locked row as long as `wait`.
@@ -349,6 +369,7 @@ impl Stock for SqlStock {
         items: &[Item],
         key: Option<&IdempotencyRecord>,
     ) -> Result<WriteOutcome, BackendError> {
+        let _permit = self.admit_take(items).await?;
         if let ([item], None, Dialect::Postgres) = (items, key, self.client.dialect()) {
             return self.take_one(order_id, item).await;
         }
