@@ -141,7 +141,7 @@ async fn blocked_retry_gate_delays_only_paced_tasks() {
     assert_eq!(disconnecting.await, (0, options.wait / 2), "its client has disconnected");
 }
 
-/// `advance` moves the clock while no task runs, as a busy thread does.
+/// A task that moves the clock at each poll keeps the thread busy.
 #[tokio::test(start_paused = true)]
 async fn lag_is_sampled_below_the_gates_and_charged_to_holders() {
     const LAG: Duration = Duration::from_millis(3);
@@ -149,10 +149,17 @@ async fn lag_is_sampled_below_the_gates_and_charged_to_holders() {
     let lag = Histogram::from_arc(Arc::clone(&samples));
     let pacer = Pacer::new(PacerMetrics { lag, ..PacerMetrics::noop() });
     let ticket = pacer.admit().await;
-    while !samples.0.lock().last().is_some_and(|lag| *lag > 0.0) {
-        time::advance(LAG).await;
-    }
+    let mut polls = 0;
+    let busy = tokio::spawn(poll_fn(move |cx| {
+        time::advance(LAG).now_or_never();
+        cx.waker().wake_by_ref();
+        polls += 1;
+        assert!(polls < 1_000, "no sample was taken");
+        if samples.0.lock().is_empty() { Poll::Pending } else { Poll::Ready(()) }
+    }));
+    busy.await.unwrap();
     let lag = pacer.lag.latest();
+    assert!(lag >= LAG, "{lag:?}");
     let holder = ticket.scope(async {
         time::advance(lag / 4).await;
         let priority = prioritize();
