@@ -78,7 +78,7 @@ impl Lock for LeaseKey {
         Ok(if is_released { ReleaseOutcome::Released } else { ReleaseOutcome::Expired })
     }
 
-    /// Frees the lock for a reset, whoever holds it.
+    /// Frees the lock for a reset, regardless of its holder.
     async fn clear(&self, name: &Name) -> Result<(), BackendError> {
         self.redis.command(Op::Clear, redis::cmd("DEL").arg(self.called(name))).await
     }
