@@ -44,7 +44,7 @@ pub fn note(buyer: u32, order: &Order) {
     CURRENT.try_with(|settings| settings.note(buyer, order)).ok();
 }
 
-/// Like [`note`], for an order whose work is drawn anew for each purchase.
+/// Like [`note`], for an order whose work is random for each purchase.
 pub fn note_sampled(order: &Order) {
     CURRENT.try_with(|settings| settings.add(0, None, order)).ok();
 }
