@@ -95,8 +95,8 @@ $(EXHAUSTIVE): install-test-all install-examples
 	@scripts/test-stage $@
 
 case record-case: install-backends install-check install-examples test-build
-CASES = scripts/pypi yaml pyyaml==6.0.3 && .venv/bin/python scripts/cases.py
-case: ## run cases of tests/fixtures/apps/cases.tsv on real servers, and print their reports. NAME may have a *
+CASES = scripts/pypi yaml pyyaml==6.0.3 && .venv/bin/python checkers/scripts/cases.py
+case: ## run cases of checkers/fixtures/apps/cases.tsv on real servers, and print their reports. NAME may have a *
 	@$(CASES) '$(NAME)'
 
 record-case: ## run those cases, save their runs, and update their snapshots
@@ -194,7 +194,7 @@ docs: install-backends install-browser install-check ## rerun the commands shown
 	LOCKLAB_DOCS=$(CURDIR)/target/dist/locklab RUST_TEST_THREADS=1 cargo test --quiet --locked --features slow-tests --test it --test checkers -- --include-ignored docs::
 
 bench-real-bugs: install-backends install-check install-examples test-build ## check public packages in versions with a reported race, and in those that fixed it
-	python3 benches/real-bugs/run.py target/debug/locklab
+	python3 checkers/benches/real-bugs/run.py target/debug/locklab
 
 bench: install-backends install-bench ## measure everything in docs/benchmarks.md and docs/overhead.md; OLDER=path also compares another locklab binary
 	$(BENCH_TOOLS)

@@ -106,7 +106,7 @@ install-check:
 	@scripts/pypi pymysql 'PyMySQL[rsa]==1.2.4'
 	@scripts/pypi celery celery==5.5.3
 	@scripts/pypi websockets websockets==17.4
-	@scripts/npm
+	@checkers/scripts/npm
 
 # The languages, libraries and applications that only the daily tests run.
 install-examples:
@@ -141,7 +141,7 @@ install-examples:
 	@scripts/need /usr/share/php/Illuminate/Database php-illuminate-database
 	@php -m | grep -qx pdo_pgsql || scripts/need - php-pgsql
 	@php -m | grep -qx pdo_mysql || scripts/need - php-mysql
-	@scripts/oscar
+	@checkers/scripts/oscar
 
 install-test-all: install-test install-kubernetes install-check
 	@scripts/k6

@@ -5,7 +5,7 @@ use std::{collections::BTreeSet, fs};
 use clap::Command;
 use locklab::{http, program};
 
-use locklab_test_support::repository::{files, make_targets, root, rules};
+use locklab_test_support::repository::{files, make_targets, package_files, root, rules};
 
 /// What the names of Locklab's variables begin with.
 const VARIABLE_PREFIXES: [&str; 7] =
@@ -15,25 +15,25 @@ const FOLDERS: &[&str] = &["bin", "dev", "etc", "opt", "path", "proc", "root", "
 /// Words that are not Locklab's flags or routes: the start of a file's path, and of the word.
 const FOREIGN: &[(&str, &str)] = &[
     // The endpoint of workers, and paths in etcd and ZooKeeper.
-    ("crates/check/", "/"),
+    ("checkers/check/", "/"),
     ("crates/locks/src/clients/", "/"),
     // Scripts that run other programs.
     ("crates/embedded/", "--"),
     ("crates/experiments/src/harness/faults/netns.rs", "--net"),
     // What `check-app` passes to an application, and flags of Bundler, curl, MariaDB, Node and workers.
-    ("crates/check/src/app/testbed/environment.rs", "MYSQL_"),
-    ("crates/check/src/app/testbed/environment.rs", "POSTGRES_"),
-    ("crates/check/src/app/project/example.rs", "--local"),
-    ("crates/check/src/app/testbed/exit_code_probe.rs", "--fail"),
-    ("crates/check/src/app/testbed/commands.rs", "--skip-ssl"),
-    ("crates/check/src/app/testbed/hooks.rs", "--stack-trace-limit"),
-    ("crates/check/src/app/project/init", "--"),
-    ("crates/check/src/app/report/headline.rs", "--concurrency"),
-    ("crates/check/src/app/testbed/database/mysql.rs", "--"),
+    ("checkers/check/src/app/testbed/environment.rs", "MYSQL_"),
+    ("checkers/check/src/app/testbed/environment.rs", "POSTGRES_"),
+    ("checkers/check/src/app/project/example.rs", "--local"),
+    ("checkers/check/src/app/testbed/exit_code_probe.rs", "--fail"),
+    ("checkers/check/src/app/testbed/commands.rs", "--skip-ssl"),
+    ("checkers/check/src/app/testbed/hooks.rs", "--stack-trace-limit"),
+    ("checkers/check/src/app/project/init", "--"),
+    ("checkers/check/src/app/report/headline.rs", "--concurrency"),
+    ("checkers/check/src/app/testbed/database/mysql.rs", "--"),
     ("help of check-app", "/"),
     // CSS, a unit, and parts of paths.
-    ("crates/check/src/app/report/html.rs", "--actors:"),
-    ("crates/check/src/app/report/html.rs", "--column:"),
+    ("checkers/check/src/app/report/html.rs", "--actors:"),
+    ("checkers/check/src/app/report/html.rs", "--column:"),
     ("crates/report/src/html/style.rs", "--strategy:"),
     ("crates/server/src/http/ui/assets.rs", "/images.rs"),
     ("crates/server/src/http/ui/race.rs", "/report."),
@@ -190,7 +190,7 @@ fn help(command: &Command) -> Vec<String> {
 
 #[test]
 fn messages_name_only_what_exists() {
-    let sources = files("src", "rs").into_iter().chain(files("crates", "rs"));
+    let sources = files("src", "rs").into_iter().chain(package_files());
     // The simulator has a command line of its own.
     let is_shipped = |path: &str| {
         path.contains("src/") && !path.contains("/tests") && !path.contains("/simulator/")
@@ -217,10 +217,10 @@ fn messages_name_only_what_exists() {
     let mut unknown = BTreeSet::new();
     for (place, message) in &messages {
         // A scenario's messages may advise only its own flags.
+        let folders = ["crates/experiments/src/", "crates/", "checkers/"];
+        let module = folders.into_iter().find_map(|folder| place.strip_prefix(folder));
         let module =
-            place.strip_prefix("crates/experiments/src/").or(place.strip_prefix("crates/"));
-        let module =
-            if place.starts_with("crates/check/src/app") { Some("check_app") } else { module };
+            if place.starts_with("checkers/check/src/app") { Some("check_app") } else { module };
         let module = module.map(|it| name(it, "_").replace('_', "-"));
         let command = module.filter(|it| interface.line.find_subcommand(it).is_some());
         // `run-all` has the command lines of other scenarios.

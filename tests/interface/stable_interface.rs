@@ -69,7 +69,7 @@ fn reports() -> impl Iterator<Item = String> {
 #[test]
 fn every_report_id_matches_a_text_in_the_code() {
     let mut code = String::new();
-    for (path, text) in repository::files("crates", "rs") {
+    for (path, text) in repository::package_files() {
         if !path.ends_with("tests.rs") {
             let text = text.split("#[cfg(test)]\nmod tests {").next().unwrap();
             // Joins the lines of string literals.

@@ -25,7 +25,7 @@ async fn database_bench_finds_all_sql_strategies() {
 #[test]
 fn the_known_races_are_the_cases_of_their_benchmark() {
     let page = read("docs/what-a-pass-proves.md");
-    let table = read("benches/real-bugs/cases.tsv");
+    let table = read("checkers/benches/real-bugs/cases.tsv");
     let cases: Vec<&str> = table.lines().skip(1).collect();
     for case in &cases {
         let cells: Vec<&str> = case.split('\t').collect();

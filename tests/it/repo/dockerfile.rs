@@ -37,7 +37,8 @@ fn every_build_input_is_touched() {
 #[test]
 fn every_symbolic_link_is_restored() {
     let mut find = Command::new("find");
-    find.args(["crates", "src", "-type", "l", "-printf", r"ln -sfn %l %p\n"]).current_dir(root());
+    find.args(["checkers/check", "crates", "src", "-type", "l", "-printf", r"ln -sfn %l %p\n"])
+        .current_dir(root());
     let commands = String::from_utf8(find.output().unwrap().stdout).unwrap();
     let dockerfile = read("Dockerfile");
     for command in commands.lines() {

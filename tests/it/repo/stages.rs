@@ -54,7 +54,7 @@ fn every_group_of_slow_tests_is_a_stage() {
 fn a_stage_reaches_every_checking_script() {
     let mut unreached = Vec::from_iter(files("tests", "py").into_iter().map(|(path, _)| path));
     unreached.retain(|path| path.ends_with("/check.py"));
-    for folder in ["fuzz", "packaging", "scripts"] {
+    for folder in ["checkers/scripts", "fuzz", "packaging", "scripts"] {
         for entry in fs::read_dir(root().join(folder)).unwrap().map(Result::unwrap) {
             let metadata = entry.metadata().unwrap();
             if metadata.is_file() && metadata.permissions().mode() & 0o100 != 0 {
@@ -64,7 +64,8 @@ fn a_stage_reaches_every_checking_script() {
     }
     unreached.retain(|path| !TOOLS.contains(&path.as_str()));
 
-    let tests = files("tests", "rs").into_iter().filter(|(path, _)| path != file!());
+    let tests = [files("checkers/tests", "rs"), files("tests", "rs")].concat();
+    let tests = tests.into_iter().filter(|(path, _)| path != file!());
     let mut callers = Vec::from_iter(tests.map(|(_, text)| text));
     callers.extend([read(".ci/run"), recipes()]);
     while let Some(caller) = callers.pop() {

@@ -7,11 +7,11 @@ use std::path::Path;
 use locklab_shop::{metrics::exporter, strategy::Family, strategy_key::StrategyKey};
 
 use self::imports::{find_cycle, imports};
-use crate::support::repository::{files, read, root};
+use crate::support::repository::{files, package_files, read, root};
 
 /// The sources of all packages of the program.
 fn sources() -> Vec<(String, String)> {
-    let packages = files("crates", "rs").into_iter().filter(|(name, _)| name.contains("/src/"));
+    let packages = package_files().into_iter().filter(|(name, _)| name.contains("/src/"));
     files("src", "rs").into_iter().chain(packages).collect()
 }
 
@@ -23,9 +23,9 @@ fn only_allowed_files_read_the_environment() {
         let readers = [
             "crates/cli/src/environment.rs",
             "crates/embedded/src/clean_env.rs",
-            "crates/check/src/app/testbed/environment.rs",
+            "checkers/check/src/app/testbed/environment.rs",
             // Compiled only for tests.
-            "crates/check/src/app/reference.rs",
+            "checkers/check/src/app/reference.rs",
         ];
         let code = text.lines().filter(|line| !line.trim_start().starts_with("//"));
         let reads = code.into_iter().any(|line| line.contains("env::var"));
@@ -66,7 +66,7 @@ fn imports_between_the_folders_of_check_app_run_downward() {
             .concat()
     });
     let folder = |file: &str| {
-        Some(file.strip_prefix("crates/check/src/app/")?.split(['/', '.']).next()?.to_owned())
+        Some(file.strip_prefix("checkers/check/src/app/")?.split(['/', '.']).next()?.to_owned())
     };
     let mut checked = 0;
     for (file, imported) in imports::imports(&sources()) {
@@ -84,7 +84,7 @@ fn imports_between_the_folders_of_check_app_run_downward() {
 /// What two test files share belongs in `support`, which has no tests itself.
 #[test]
 fn no_test_file_imports_another() {
-    ["tests/it", "tests/checkers", "tests/interface"].into_iter().for_each(assert_independent);
+    ["tests/it", "checkers/tests", "tests/interface"].into_iter().for_each(assert_independent);
 }
 
 fn assert_independent(folder: &str) {
@@ -207,7 +207,7 @@ fn links_resolve() {
         "CHANGELOG.md",
         "CONTRIBUTING.md",
         "crates/README.md",
-        "crates/check/README.md",
+        "checkers/check/README.md",
         "tests/README.md",
         "SECURITY.md",
         "UPGRADING.md",
@@ -253,7 +253,7 @@ fn documents_name_real_files() {
         "README.md",
         "CONTRIBUTING.md",
         "crates/README.md",
-        "crates/check/README.md",
+        "checkers/check/README.md",
         "tests/README.md",
         "docs/alerts.md",
         "docs/architecture.md",
@@ -270,6 +270,7 @@ fn documents_name_real_files() {
             let word = word.trim_end_matches(['.', ':']);
             let is_path = [
                 "src/",
+                "checkers/",
                 "crates/",
                 "tests/",
                 "load-tests/",

@@ -72,7 +72,7 @@ fn the_first_release_needs_a_token_and_survives_the_rate_limit() {
     registry.run(&[], "token").unwrap();
     let published = registry.published();
     let manifest = read("Cargo.toml");
-    let members = manifest.lines().filter(|line| line.contains("path = \"crates/"));
+    let members = manifest.lines().filter(|line| line.contains(", path = \""));
     for name in members.filter_map(|line| line.split(' ').next()).chain(["locklab"]) {
         assert!(published.lines().any(|line| line == name), "{name}: {published}");
     }

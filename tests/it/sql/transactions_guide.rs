@@ -1,5 +1,5 @@
 //! `docs/transactions.md`: its isolation levels behave as listed, and its snippets are the code
-//! that `tests/fixtures/apps/` runs.
+//! that `checkers/fixtures/apps/` runs.
 
 use futures_util::future::join_all;
 use sqlx::{AssertSqlSafe, Row, mysql::MySqlDatabaseError};
@@ -100,7 +100,7 @@ async fn mysql_isolation_levels_are_as_documented() {
 #[test]
 fn snippets_are_the_tested_code() {
     let page = read(PAGE);
-    let cases = read("tests/fixtures/apps/cases.tsv");
+    let cases = read("checkers/fixtures/apps/cases.tsv");
     let stacks = [
         ("python", "dj.py", "dj", "def NAME(buyer):\n", "    "),
         ("ruby", "ar.rb", "ar", "def NAME(buyer)\n", "  "),
@@ -115,7 +115,7 @@ fn snippets_are_the_tested_code() {
         let mut broken = fixed.clone();
         broken[at] = &unlocked;
 
-        let program = read(&format!("tests/fixtures/apps/{file}"));
+        let program = read(&format!("checkers/fixtures/apps/{file}"));
         for (name, lines, truth) in [("save", broken, "race"), ("for_update", fixed, "ok")] {
             let indented = |line: &&str| format!("{indent}{line}").trim_end().to_owned() + "\n";
             let body: String = lines.iter().map(indented).collect();

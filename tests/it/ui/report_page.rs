@@ -156,7 +156,7 @@ async fn scenario_reports_are_legible() {
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn every_layout_is_usable() {
-    let script = format!("{ROOT}/tests/fixtures/locks/handwritten.py");
+    let script = format!("{ROOT}/checkers/fixtures/locks/handwritten.py");
     let worker = ["env", "TTL_MS=2000", PYTHON, "-IS", &script, "get_then_del"];
     let browser = Browser::start().await;
     for (name, flags) in [

@@ -40,6 +40,11 @@ pub fn files(folder: &str, extension: &str) -> Vec<(String, String)> {
     files
 }
 
+/// The Rust files of the packages that the program is made of, with their tests.
+pub fn package_files() -> Vec<(String, String)> {
+    [files("crates", "rs"), files("checkers/check", "rs")].concat()
+}
+
 /// The first code block in this language after a heading of the README.
 pub fn readme_block(heading: &str, language: &str) -> String {
     let readme = read("README.md");
