@@ -51,6 +51,15 @@ async fn unanswered_renewals_end_the_lease_at_its_deadline() {
     assert!(shops.locked_at().is_empty());
 }
 
+/// The reply takes longer than the renewal interval, but arrives before the lease ends.
+#[tokio::test(start_paused = true)]
+async fn slow_renewal_is_not_abandoned() {
+    let shops = SimulatedShops::with_stock(Watchdog, 1).await;
+    let delay = after(45, async || shops.cut(&[REDIS], 90));
+    tokio::join!(shops.buy(shops.order(180, 400), Sold), delay);
+    assert_eq!(shops.total("renewals", "unknown"), 0.0);
+}
+
 /// A stuck holder is not renewed for ever.
 #[tokio::test(start_paused = true)]
 async fn hold_time_is_capped() {

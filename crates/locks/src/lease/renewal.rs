@@ -114,7 +114,7 @@ impl Renewer {
             let renewals = self.term.lock().renewals;
             let is_last = renewals >= self.renewals_max || now + self.claim.ttl > self.hold_limit;
             if !is_last {
-                match self.renew(next.min(deadline)).await {
+                match self.renew(deadline).await {
                     Renewal::Renewed => {}
                     Renewal::Unknown => {
                         next = next.min(Instant::now() + interval / TRIES_PER_RENEWAL);
@@ -129,8 +129,8 @@ impl Renewer {
         self.term.lock().expires_at(&self.shared.suspension)
     }
 
-    /// Renews the lease once. Times out at `until`: when the next renewal is due, or the lease
-    /// expires. Also aborts after a system suspend, which connections may not survive.
+    /// Renews the lease once. Waits until the lease expires at `until`, because a slow reply still
+    /// saves it. Also aborts after a system suspend, which connections may not survive.
     async fn renew(&self, until: Instant) -> Renewal {
         let suspended_ns = self.shared.suspension.total_ns();
         let renewed = tokio::select! {
