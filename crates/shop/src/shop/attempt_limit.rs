@@ -3,7 +3,8 @@
 //! If the backend is slower than Locklab, thousands of attempts would queue there. A holder's
 //! commands would wait behind them, and time out although the backend is healthy. So the excess
 //! waits here. The limit grows for as long as attempts do not get slower, so a backend that is
-//! merely distant is not throttled.
+//! merely distant is not throttled. If attempts stay slow at the lowest limit, the cause is not a
+//! queue of them, so their latency becomes the new baseline.
 //!
 //! A wait in the backend's own queue has no permit, which it would keep from other products.
 //! Instead, only a few purchases wait there for each lock, as for the SQL locks, and each begins
@@ -64,11 +65,15 @@ struct Window {
     /// Attempts that wait for a permit, or have one.
     attempts: usize,
     fastest: Duration,
+    /// The number of consecutive slow replies at the lowest limit, and the fastest of them.
+    slow_streak: (usize, Duration),
 }
+
+const NO_STREAK: (usize, Duration) = (0, Duration::MAX);
 
 impl Default for Window {
     fn default() -> Self {
-        Self { limit: LIMIT_MIN, attempts: 0, fastest: Duration::MAX }
+        Self { limit: LIMIT_MIN, attempts: 0, fastest: Duration::MAX, slow_streak: NO_STREAK }
     }
 }
 
@@ -118,9 +123,11 @@ impl AttemptLimit {
 
     async fn acquire(&self) -> AttemptPermit<'_> {
         self.window.lock().attempts += 1;
-        let mut attempt = AttemptPermit { limit: self, permit: None, started: Instant::now() };
+        let mut attempt =
+            AttemptPermit { limit: self, permit: None, started: Instant::now(), is_probe: false };
         attempt.permit = self.permits.acquire().await.ok();
         attempt.started = Instant::now();
+        attempt.is_probe = self.window.lock().limit == LIMIT_MIN;
         attempt
     }
 }
@@ -130,6 +137,8 @@ pub(super) struct AttemptPermit<'a> {
     limit: &'a AttemptLimit,
     permit: Option<SemaphorePermit<'a>>,
     started: Instant,
+    /// Whether it began at the lowest limit, and so behind no longer queue than that.
+    is_probe: bool,
 }
 
 impl AttemptPermit<'_> {
@@ -139,6 +148,7 @@ impl AttemptPermit<'_> {
         let mut window = self.limit.window.lock();
         window.fastest = window.fastest.min(latency);
         if latency <= window.fastest * LATENCY_TOLERANCE {
+            window.slow_streak = NO_STREAK;
             if window.attempts > window.limit {
                 window.limit += 1;
                 self.limit.permits.add_permits(1);
@@ -148,6 +158,12 @@ impl AttemptPermit<'_> {
         {
             window.limit -= 1;
             permit.forget();
+        } else if self.is_probe {
+            let (count, fastest) = window.slow_streak;
+            window.slow_streak = (count + 1, fastest.min(latency));
+            if count + 1 >= LIMIT_MIN {
+                (window.fastest, window.slow_streak) = (fastest.min(latency), NO_STREAK);
+            }
         }
     }
 }
@@ -158,7 +174,6 @@ impl Drop for AttemptPermit<'_> {
         let mut window = self.limit.window.lock();
         window.attempts -= 1;
         if window.attempts == 0 {
-            // The backend's latency may change, for example in a failover.
             self.limit.permits.forget_permits(window.limit - LIMIT_MIN);
             *window = Window::default();
         }
@@ -203,14 +218,24 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
+    async fn backend_that_becomes_distant_is_not_throttled() {
+        let limit = AttemptLimit::default();
+        let _never_idle = limit.acquire().await;
+        limit.acquire().await.replied();
+        let peak = peak_concurrency(&limit, async || time::sleep(LATENCY).await).await;
+        assert!(peak > CLIENTS * 9 / 10, "{peak}");
+    }
+
+    #[tokio::test(start_paused = true)]
     async fn saturated_backend_gets_a_short_queue() {
-        let workers = Semaphore::new(4);
-        let backend = async || {
-            let _worker = workers.acquire().await;
-            time::sleep(LATENCY).await;
-        };
-        let peak = peak_concurrency(&AttemptLimit::default(), backend).await;
-        assert!(peak <= 4 * LIMIT_MIN, "{peak}");
+        for workers in [1, 4].map(Semaphore::new) {
+            let backend = async || {
+                let _worker = workers.acquire().await;
+                time::sleep(LATENCY).await;
+            };
+            let peak = peak_concurrency(&AttemptLimit::default(), backend).await;
+            assert!(peak <= 4 * LIMIT_MIN, "{peak}");
+        }
     }
 
     #[tokio::test]
