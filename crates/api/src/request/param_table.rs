@@ -124,8 +124,8 @@ pub static STORE_STRATEGY: Parameter<StrategyKey> = Parameter::new(
 pub static DELAY: Parameter<Delay> = Parameter::new(
     "delay",
     Some("1ms"),
-    "Minimum duration of the simulated work between reading and writing the stock. The timer \
-     resolution is 1 ms. A number without a unit is in µs.",
+    "Minimum duration of the simulated work between reading and writing the stock. A number \
+     without a unit is in µs.",
 );
 pub static TTL: Parameter<Ttl> = Parameter::new(
     "ttl",
