@@ -100,6 +100,8 @@ impl BackendStatus {
             Backend::Postgres => "Start that server, or change --postgres-url",
             Backend::MySql => "Start that server, or change --mysql-url",
         };
+        let hint = health.timeout_hint();
+        let fix = hint.as_deref().unwrap_or(fix);
         let name = health.name();
         let reason = match &status {
             // Whether a half-open circuit closes is known only after a reply.
@@ -155,6 +157,8 @@ impl Backends {
                     true => "Restart locklab to restart its embedded nodes",
                     false => "Start the nodes that are down, or change --redlock-urls",
                 };
+                let hint = nodes.timeout_hint();
+                let fix = hint.as_deref().unwrap_or(fix);
                 let quorum = nodes.quorum();
                 let summary = nodes.describe();
                 let reason = format!("Redlock needs {quorum} votes, but only {summary}. {fix}");

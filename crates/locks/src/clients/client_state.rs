@@ -46,6 +46,8 @@ pub(super) struct ClientState {
     pub(super) probe_trigger: Notify,
     /// The result of the last health probe.
     pub(super) status: watch::Sender<ServerStatus>,
+    /// A known cause of timeouts and its fix, which errors end with.
+    pub(super) timeout_hint: parking_lot::Mutex<Option<Arc<str>>>,
     /// Consecutive access denials; 0 unless access is currently denied.
     consecutive_denials: AtomicU32,
     /// Whether the next probe must check permissions: at startup, and after a denial.
@@ -66,6 +68,7 @@ impl ClientState {
             metrics,
             probe_trigger: Notify::default(),
             status,
+            timeout_hint: parking_lot::Mutex::default(),
             consecutive_denials: AtomicU32::default(),
             #[cfg(any(feature = "etcd", feature = "redis", feature = "zookeeper"))]
             needs_full_check: true.into(),
@@ -92,8 +95,15 @@ impl ClientState {
         }
         self.metrics.errors[Kind::CircuitOpen].increment(1);
         let why = self.status.borrow().reason().map(|why| format!(" ({why})"));
-        let cause = format!("the circuit breaker is open{}", why.unwrap_or_default()).into();
-        Err(BackendError::Unavailable { backend: self.name(), cause })
+        let cause = format!("the circuit breaker is open{}", why.unwrap_or_default());
+        Err(BackendError::Unavailable { backend: self.name(), cause: self.with_hint(cause) })
+    }
+
+    fn with_hint(&self, cause: impl Into<Cause>) -> Cause {
+        match &*self.timeout_hint.lock() {
+            Some(hint) => format!("{}. {hint}", cause.into()).into(),
+            None => cause.into(),
+        }
     }
 
     pub(super) fn reason(&self) -> Arc<str> {
@@ -104,7 +114,7 @@ impl ClientState {
     /// The error for a command that was not sent, or that the backend temporarily cannot execute.
     pub(super) fn unavailable(&self, cause: impl Into<Cause>) -> BackendError {
         self.metrics.errors[Kind::Unavailable].increment(1);
-        BackendError::Unavailable { backend: self.name(), cause: cause.into() }
+        BackendError::Unavailable { backend: self.name(), cause: self.with_hint(cause) }
     }
 
     /// The error for a command that the backend rejected.
@@ -117,7 +127,7 @@ impl ClientState {
     pub(super) fn unknown(&self, kind: Kind, cause: impl Into<Cause>) -> BackendError {
         self.probe_trigger.notify_one();
         self.metrics.errors[kind].increment(1);
-        BackendError::Unknown { backend: self.name(), cause: cause.into() }
+        BackendError::Unknown { backend: self.name(), cause: self.with_hint(cause) }
     }
 
     /// Waits until the next probe is due. Returns false once every client is dropped.
@@ -156,12 +166,17 @@ impl ClientState {
         match new_status {
             // A short outage may have opened the circuit, with no command since to close it.
             ServerStatus::Fit if previous.is_healthy() => self.circuit.close(),
+            // The last client is gone, and a probe has outlived the server's shutdown.
+            ServerStatus::Away(_) if self.status.is_closed() => {}
             _ if mem::discriminant(&previous) == mem::discriminant(&new_status) => {}
             ServerStatus::Fit => {
                 self.circuit.close();
                 tracing::info!(backend, "backend is up");
             }
-            ServerStatus::Away(reason) => tracing::warn!(backend, %reason, "backend is down"),
+            ServerStatus::Away(reason) => {
+                let reason = self.with_hint(&*reason);
+                tracing::warn!(backend, %reason, "backend is down");
+            }
             ServerStatus::Unfit(reason) => {
                 tracing::warn!(backend, %reason, "backend is reachable but unusable");
             }

@@ -48,6 +48,19 @@ impl Health {
         self.client_state.metrics.fullness()
     }
 
+    /// Sets a known cause of timeouts and its fix, which errors then name. Internal to Locklab.
+    #[doc(hidden)]
+    pub fn set_timeout_hint(&self, hint: Option<Arc<str>>) {
+        *self.client_state.timeout_hint.lock() = hint;
+    }
+
+    /// The text of [`Self::set_timeout_hint`]. Internal to Locklab.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn timeout_hint(&self) -> Option<Arc<str>> {
+        self.client_state.timeout_hint.lock().clone()
+    }
+
     /// Waits until the server is healthy or, if `up` is false, unhealthy.
     ///
     /// # Cancellation

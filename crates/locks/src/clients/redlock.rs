@@ -261,6 +261,13 @@ impl RedlockClient {
         &self.clients
     }
 
+    /// The timeout hint of the nodes, which all have the same. Internal to Locklab.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn timeout_hint(&self) -> Option<Arc<str>> {
+        self.clients.first()?.health().timeout_hint()
+    }
+
     /// Counts the votes of an acquire or extend round.
     pub fn count_votes(&self, granted: usize, refused: usize, failed: usize) {
         for (counter, votes) in self.votes.iter().zip([granted, refused, failed]) {

@@ -27,6 +27,8 @@ use parking_lot::Mutex;
 use strum::IntoStaticStr;
 use tokio::time::{Duration, Instant};
 
+#[doc(hidden)]
+pub use self::connection_url::{NoTcpUrl, tcp_url};
 pub use self::{
     connection_url::InvalidUrl,
     literals::Value,

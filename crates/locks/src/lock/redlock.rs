@@ -177,7 +177,12 @@ impl RedlockLock {
             causes.push(error.to_string());
         }
         let answered = total - causes.len();
-        let cause = format!("{answered} of {total} nodes responded; {}", causes.join("; ")).into();
+        // Each cause would repeat the hint.
+        let causes = match self.nodes.timeout_hint() {
+            Some(hint) => format!(". {hint}"),
+            None => format!("; {}", causes.join("; ")),
+        };
+        let cause = format!("{answered} of {total} nodes responded{causes}").into();
         if is_unknown {
             BackendError::Unknown { backend, cause }
         } else {

@@ -155,6 +155,49 @@ impl Target {
     }
 }
 
+/// Why the address in a URL cannot be replaced. Internal to Locklab.
+#[derive(Debug)]
+pub enum NoTcpUrl {
+    /// The text is not a valid URL.
+    Invalid,
+    /// The server is behind a Unix socket.
+    UnixSocket,
+    /// The server's certificate must be valid for the host in the URL.
+    HostCheck,
+}
+
+/// An equivalent URL in which only the host and the port say where the server is, so that the
+/// caller can replace them. Internal to Locklab.
+///
+/// # Errors
+/// There is no such URL.
+pub fn tcp_url(dialect: Dialect, text: &str) -> Result<Url, NoTcpUrl> {
+    let target = Target::parse(dialect, text).map_err(|_| NoTcpUrl::Invalid)?;
+    let given = Url::parse(text).map_err(|_| NoTcpUrl::Invalid)?;
+    let (host, port, password) = match &target {
+        Target::Postgres(_) if has_socket(&given) => return Err(NoTcpUrl::UnixSocket),
+        Target::Postgres(_) if target.verifies_postgres_host() => return Err(NoTcpUrl::HostCheck),
+        Target::Postgres(it) => {
+            // A password file is searched by address, so its password moves into the URL.
+            let login = it.clone().host("localhost").username("user").to_url_lossy();
+            let host = value(&given, &["hostaddr"]).unwrap_or_else(|| it.get_host().to_owned());
+            (host, it.get_port(), login.password().map(str::to_owned))
+        }
+        Target::MySql(it) if it.get_socket().is_some() => return Err(NoTcpUrl::UnixSocket),
+        Target::MySql(it) if matches!(it.get_ssl_mode(), MySqlSslMode::VerifyIdentity) => {
+            return Err(NoTcpUrl::HostCheck);
+        }
+        Target::MySql(it) => {
+            (it.get_host().to_owned(), it.get_port(), given.password().map(str::to_owned))
+        }
+    };
+    let mut url = without(&given, &["host", "hostaddr", "port"]);
+    let host = if host.contains(':') { format!("[{host}]") } else { host };
+    url.set_host(Some(&host)).map_err(|_| NoTcpUrl::Invalid)?;
+    let result = url.set_port(Some(port)).and_then(|()| url.set_password(password.as_deref()));
+    result.map(|()| url).map_err(|()| NoTcpUrl::Invalid)
+}
+
 impl UrlSyntax {
     /// The URL without parameters that are not known here, if all others are valid; and whether it
     /// asks for channel binding. This client has none. But that is to keep out impostors, and so

@@ -29,10 +29,10 @@ pub(super) fn is_started() -> bool {
 
 /// `None` if no timer was started. The sleep ends early if the timer's runtime shuts down.
 pub(super) fn sleep_until(deadline: Instant) -> Option<Sleep> {
-    TIMER.lock().clone().map(|timer| Sleep { timer, deadline, id: None })
+    TIMER.lock().clone().map(|timer| timer.sleep_until(deadline))
 }
 
-struct Timer {
+pub(super) struct Timer {
     fd: TimerFd,
     state: Mutex<State>,
 }
@@ -46,7 +46,7 @@ struct State {
 }
 
 impl Timer {
-    fn spawn() -> io::Result<Arc<Self>> {
+    pub(super) fn spawn() -> io::Result<Arc<Self>> {
         let flags = TimerFlags::TFD_NONBLOCK | TimerFlags::TFD_CLOEXEC;
         let fd = TimerFd::new(ClockId::CLOCK_MONOTONIC, flags)?;
         // Only its readiness is used. `AsyncFd` has no safe constructor.
@@ -54,6 +54,10 @@ impl Timer {
         let timer = Arc::new(Self { fd, state: Mutex::default() });
         tokio::spawn(Driver(Arc::clone(&timer)).run(expiries));
         Ok(timer)
+    }
+
+    pub(super) fn sleep_until(self: Arc<Self>, deadline: Instant) -> Sleep {
+        Sleep { timer: self, deadline, id: None }
     }
 
     /// Replaces the previous deadline, and discards its expiry, so the descriptor is never read.
@@ -157,7 +161,7 @@ mod tests {
     const DEADLINE: Duration = Duration::from_secs(60);
 
     fn sleep(timer: &Arc<Timer>, delay: Duration) -> Sleep {
-        Sleep { timer: Arc::clone(timer), deadline: Instant::now() + delay, id: None }
+        Arc::clone(timer).sleep_until(Instant::now() + delay)
     }
 
     /// Each sleep is registered behind a later one, which must not delay it.
