@@ -15,8 +15,8 @@ COMMA := ,
 EMBEDDED := $(subst $(COMMA), ,$(EMBED))
 INSTALL_EMBEDDED := $(addprefix install-,$(if $(filter all,$(EMBEDDED)),backends,run $(filter $(BACKENDS),$(EMBEDDED))))
 
-run: $(INSTALL_EMBEDDED) $(if $(ALL),build) ## build and start Locklab on 127.0.0.1:8080, with an embedded Redis. SERVERS=3 starts three processes, EMBED=all all backends
-	cargo run $(QUICK) $(if $(ALL),,--no-default-features) -- $(if $(SERVERS),--servers $(SERVERS)) $(if $(EMBED),--embed '$(EMBED)')
+run: $(INSTALL_EMBEDDED) $(if $(ALL),build) ## build and start Locklab on 127.0.0.1:8080, with an embedded Redis. SERVERS=3 starts three processes, EMBED=all all backends, LATENCY=2ms adds network latency
+	cargo run $(QUICK) $(if $(ALL),,--no-default-features) -- $(if $(SERVERS),--servers $(SERVERS)) $(if $(EMBED),--embed '$(EMBED)') $(if $(LATENCY),--latency '$(LATENCY)')
 
 # Only the command line sets this: a variable in the environment must not skip tests.
 ONLY :=

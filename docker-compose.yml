@@ -85,7 +85,8 @@ x-app-environment: &app-environment
   LOCKLAB_ALLOWED_HOSTS: app
   # Unset, unless it is exported in the shell that runs `docker compose`.
   LOCKLAB_ADMIN_TOKEN: ${LOCKLAB_ADMIN_TOKEN:-}
-  # Settings used in docs/experiments.md and docs/alerts.md. An empty value means Locklab's default.
+  # Settings used in docs/experiments.md, docs/alerts.md and docs/latency.md. An empty value means the default.
+  LOCKLAB_LATENCY: ${LOCKLAB_LATENCY:-}
   LOCKLAB_MAX_IN_FLIGHT: ${LOCKLAB_MAX_IN_FLIGHT:-}
   LOCKLAB_QUEUE_MAX: ${LOCKLAB_QUEUE_MAX:-}
   LOCKLAB_REDIS_MODE: ${LOCKLAB_REDIS_MODE:-}

@@ -20,7 +20,7 @@ use tracing::Level;
 
 use self::invocation::Invocation;
 use locklab_cli::{Cli, Config, EXIT_FAILURE, EXIT_USAGE, LogFormat, PitfallsArgs};
-use locklab_lab::http_client;
+use locklab_lab::{http_client, latency};
 use locklab_locks::wait::precise_timer;
 use locklab_scenarios::{ScenarioError, check, check_app, run_anomalies, run_pitfalls};
 use locklab_server::{
@@ -143,7 +143,10 @@ fn runtime(invocation: &Invocation<'_>, config: &Config) -> io::Result<Runtime> 
 async fn run_command(invocation: Invocation<'_>, config: &Config) -> ExitCode {
     precise_timer::start();
     let result = match invocation {
-        Invocation::Serve => server_exit(run_server(config, None).await),
+        Invocation::Serve => match latency::check(config) {
+            Ok(()) => server_exit(run_server(config, None).await),
+            Err(message) => Err((message, EXIT_USAGE)),
+        },
         Invocation::Member(args) => server_exit(run_server(config, Some(args)).await),
         Invocation::Check(args) => {
             run_scenario(config, REPORT_TIMEOUT, async |config| check::run(config, args).await)

@@ -10,6 +10,7 @@ use super::{
     advise::AdviseOptions,
     choose_ttl::HoldsFormat,
     embed::Embed,
+    latency::LatencyFlag,
     parsers::{
         FOREVER, address, format_keep, host, keep, micros, name, positive_duration, ratio,
         units_from_0,
@@ -166,6 +167,23 @@ pub struct Config {
     #[arg(long, env = "LOCKLAB_EMBED", value_delimiter = ',')]
     embed: Vec<Embed>,
 
+    /// Network latency to add to each round trip to a backend (default unit: ms). Give one value
+    /// for all backends, such as 2ms, or one for each, such as redis=2ms,postgres=500us. The value
+    /// 0 adds none, but lets POST /latency start a spike
+    #[arg(
+        long,
+        env = "LOCKLAB_LATENCY",
+        default_value = "",
+        hide_default_value = true,
+        allow_hyphen_values = true
+    )]
+    #[doc(hidden)]
+    pub latency: LatencyFlag,
+
+    /// Whether another Locklab process has started this one.
+    #[arg(skip)]
+    pub(crate) is_child: bool,
+
     /// Whether a scenario has replaced the user's servers with its own.
     #[arg(skip)]
     has_scenario_servers: bool,
@@ -229,7 +247,7 @@ pub struct Config {
     pub allowed_hosts: Vec<String>,
 
     /// Bearer token that admin requests must send. The token protects /reset, POST /locks, POST
-    /// /races and POST /live/clear. A purchase also needs the token if it has a `fault` or `mistake`
+    /// /races, POST /latency and POST /live/clear. A purchase also needs the token if it has a `fault` or `mistake`
     /// parameter. Without an admin token, anyone can send admin requests
     #[arg(long, env = "LOCKLAB_ADMIN_TOKEN", hide_env_values = true, help_heading = HTTP_SERVER_HEADING)]
     pub admin_token: Option<Secret>,
@@ -282,6 +300,29 @@ impl Config {
     #[must_use]
     pub fn uses_url_flags(&self) -> bool {
         !self.has_scenario_servers
+    }
+
+    /// Whether the URLs already lead through the relays of `--latency`. Internal to Locklab.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn uses_relays_of_parent(&self) -> bool {
+        self.is_child
+    }
+
+    /// The configured URLs of a backend, joined by commas. They may hold passwords. Internal to
+    /// Locklab.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn urls(&self, backend: Backend) -> Option<String> {
+        let urls = match backend {
+            Backend::Redis => self.redis_url.as_slice(),
+            Backend::Redlock => &self.redlock_urls,
+            Backend::Etcd => &self.etcd_endpoints,
+            Backend::ZooKeeper => self.zookeeper_hosts.as_slice(),
+            Backend::Postgres => self.databases.postgres_url.as_slice(),
+            Backend::MySql => self.databases.mysql_url.as_slice(),
+        };
+        (!urls.is_empty()).then(|| Vec::from_iter(urls.iter().map(Secret::expose)).join(","))
     }
 
     /// Whether this backend is embedded while Redis is not. Its fencing tokens then restart with
@@ -376,8 +417,6 @@ impl Config {
     /// machine can see the flags of a process.
     #[must_use]
     pub fn environment(&self) -> Vec<(&'static str, String)> {
-        let joined =
-            |urls: &[Secret]| urls.iter().map(Secret::expose).collect::<Vec<_>>().join(",");
         let prefix = self.lock_prefix.as_ref().map(ToString::to_string);
         let mut variables = self.databases.environment();
         variables.extend(self.tls.environment());
@@ -394,16 +433,17 @@ impl Config {
             ("REDIS_URL", Secret::text(self.redis_url.as_ref())),
             ("LOCKLAB_REDIS_PREFIX", self.redis_prefix.to_string()),
             ("LOCKLAB_LOCK_PREFIX", prefix.unwrap_or_default()),
-            ("REDLOCK_URLS", joined(&self.redlock_urls)),
+            ("REDLOCK_URLS", self.urls(Backend::Redlock).unwrap_or_default()),
             ("LOCKLAB_REDLOCK_TIMEOUT", micros(self.redlock_timeout)),
             ("LOCKLAB_REDLOCK_RESTART_DELAY", micros(self.redlock_restart_delay)),
-            ("ETCD_ENDPOINTS", joined(&self.etcd_endpoints)),
+            ("ETCD_ENDPOINTS", self.urls(Backend::Etcd).unwrap_or_default()),
             ("LOCKLAB_ETCD_USER_FILE", self.etcd_user_file.clone().unwrap_or_default()),
             ("LOCKLAB_ETCD_TIMEOUT", micros(self.etcd_timeout)),
             ("ZOOKEEPER_HOSTS", Secret::text(self.zookeeper_hosts.as_ref())),
             ("LOCKLAB_ZOOKEEPER_TIMEOUT", micros(self.zookeeper_timeout)),
             ("LOCKLAB_ZOOKEEPER_SESSION_TIMEOUT", micros(self.zookeeper_session_timeout)),
             ("LOCKLAB_COMMAND_TIMEOUT", micros(self.command_timeout)),
+            ("LOCKLAB_LATENCY", self.latency.to_string()),
             ("LOCKLAB_MAX_IN_FLIGHT", self.max_in_flight.to_string()),
             ("LOCKLAB_HISTORY", self.history.to_string()),
             ("LOCKLAB_KEEP", format_keep(self.keep)),

@@ -13,6 +13,7 @@ mod embed;
 mod environment;
 mod failover;
 mod flag_names;
+mod latency;
 mod leader;
 mod lock_flag;
 mod man_pages;
@@ -34,7 +35,7 @@ mod tls;
 
 use std::io::{self, Write};
 
-use clap::{ArgMatches, CommandFactory, FromArgMatches, Parser, Subcommand};
+use clap::{ArgMatches, CommandFactory, FromArgMatches, Parser, Subcommand, error::ErrorKind};
 
 pub use self::advise::{
     AdviseArgs, AdviseOptions, Change, DoubleSale, Failover, Runs, Spread, Target, Value,
@@ -50,6 +51,8 @@ pub use self::environment::{
     GithubActions, again, check_threads, reexec_with_clean_env, wants_ascii,
 };
 pub use self::failover::{FailoverArgs, FailoverPart};
+#[doc(hidden)]
+pub use self::latency::{LATENCY_MAX_SECS, LatencyFlag};
 pub use self::leader::LeaderArgs;
 #[doc(hidden)]
 pub use self::lock_flag::with_added_strategies;
@@ -141,6 +144,16 @@ impl Cli {
         let mut cli =
             Self::from_arg_matches(&matches).map_err(|error| error.format(&mut command))?;
         cli.config.clear_empty_values();
+        let name = matches.subcommand_name().unwrap_or("serve");
+        if !cli.config.latency.is_empty() && !scenarios::supports_latency(name) {
+            let message = format!(
+                "`locklab {name}` does not support --latency (LOCKLAB_LATENCY), because it makes \
+                 its own connections to the servers. Remove the flag, or unset the variable\n"
+            );
+            return Err(clap::Error::raw(ErrorKind::ArgumentConflict, message));
+        }
+        cli.config.is_child =
+            matches!(cli.command, Some(Command::Member(_) | Command::Scenario(Scenario::Buyers)));
         cli.config.read_strategies(&matches);
         cli.config.advise = AdviseOptions::from_matches(&matches);
         cli.config.holds_format = HoldsFormat::from_matches(&matches);

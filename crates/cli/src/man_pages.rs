@@ -8,7 +8,7 @@ use clap_mangen::Man;
 
 use super::{
     config::{HTTP_SERVER_HEADING, LOGS, SERVERS},
-    scenarios::{is_scenario, uses_external_backends},
+    scenarios::{is_scenario, supports_latency, uses_external_backends},
 };
 
 /// The shell for which `locklab completions` prints a script.
@@ -104,6 +104,7 @@ pub fn with_inherited_flags(command: Command) -> Command {
             "listen" if name == "healthcheck" => {
                 arg.help("IP address and port of the Locklab server to check")
             }
+            "latency" if is_scenario(&name) && supports_latency(&name) => arg,
             _ => hide(arg),
         };
         let subcommand = subcommand.args(inherited.into_iter().map(adapt));

@@ -35,6 +35,11 @@ pub(super) fn uses_external_backends(name: &str) -> bool {
     !FAULT_INJECTING.contains(&name)
 }
 
+/// Whether a subcommand accepts `--latency`.
+pub(super) fn supports_latency(name: &str) -> bool {
+    uses_external_backends(name) && name != "anomaly"
+}
+
 /// Warnings for server and tracing flags that have no effect on the scenario. Environment variables
 /// are ignored, since they may be set for other programs.
 pub(super) fn ignored_flags(command: &Command, matches: &ArgMatches) -> Vec<String> {

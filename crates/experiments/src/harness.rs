@@ -26,7 +26,7 @@ use tokio::time::{self, Duration, Instant};
 use self::{progress::ProgressHandle, settings::Settings};
 use super::{Progress, ScenarioError};
 use locklab_cli::{Config, Embed};
-use locklab_lab::Lab;
+use locklab_lab::{Lab, latency};
 use locklab_locks::token::OwnerToken;
 use locklab_report::{Part, Report, Run};
 use locklab_shop::{backends::version::ServerVersion, product::Product, strategy_key::StrategyKey};
@@ -62,6 +62,7 @@ impl Harness {
         let mut config = config.clone().keeping(records.saturating_mul(2)).embedding(embeds);
         // Scenarios use their own products. "default" would be left behind on a user's server.
         config.stock = 0;
+        latency::check(&config).map_err(ScenarioError::Usage)?;
         let _spinner = Progress::spinner("Starting servers");
         let lab = Lab::open(&config).await?;
         let harness = Self { lab: Arc::new(lab), config, progress_handle: None };
@@ -81,7 +82,13 @@ impl Harness {
     }
 
     pub async fn report(&self, scenario: &'static str, seed: Option<u64>) -> Report {
-        let servers = self.lab.backends().versions().await;
+        let mut servers = self.lab.backends().versions().await;
+        for value in self.lab.latency().values() {
+            for server in servers.iter_mut().filter(|it| it.backend == <&str>::from(value.backend))
+            {
+                server.version += &format!(" with {:?} of added latency", value.current);
+            }
+        }
         Report { seed, servers, ..Report::new(scenario) }
     }
 

@@ -3,6 +3,8 @@
 
 pub mod error;
 pub mod http_client;
+#[doc(hidden)]
+pub mod latency;
 mod servers;
 mod strategy_availability;
 
@@ -19,7 +21,12 @@ use tokio_util::{
     task::AbortOnDropHandle,
 };
 
-use crate::{error::LabError, servers::Servers, strategy_availability::Availability};
+use crate::{
+    error::LabError,
+    latency::{AddedLatency, Publisher},
+    servers::Servers,
+    strategy_availability::Availability,
+};
 use locklab_cli::Config;
 use locklab_embedded::Embedded;
 use locklab_locks::{
@@ -64,6 +71,7 @@ pub struct Lab {
     backends: Arc<Backends>,
     exporter: Arc<Exporter>,
     faults: Arc<FaultMetrics>,
+    latency: Arc<AddedLatency>,
     /// The server addresses, for display. Passwords are omitted, except those of embedded servers,
     /// which users need to connect to them.
     pub servers: Vec<(Backend, String)>,
@@ -110,8 +118,9 @@ impl Lab {
         Box::pin(async move {
             let exporter = Arc::new(Exporter::default());
             let faults = Arc::new(FaultMetrics::new(exporter.registry()));
+            let latency = AddedLatency::start(config)?;
             let Servers { backends, display_addresses, reach, embedded } =
-                servers::open(config, &exporter).await?;
+                servers::open(config, &exporter, &latency).await?;
             let (releases, release_task) = release::channel();
             let (recorder, recording) = recorder::channel(config.history > 0, exporter.registry());
             let mut shop = Shop::new(&Dependencies {
@@ -133,6 +142,13 @@ impl Lab {
             let mut background = vec![spawn(metrics_upkeep_loop(Arc::clone(&exporter)))];
             let stocks = Arc::new(Stocks::new(&backends, config.history, config.keep));
             let backends = Arc::new(backends);
+            let publisher = Publisher::new(
+                latency.subscribe(),
+                Arc::clone(&backends),
+                exporter.registry(),
+                config,
+            );
+            background.extend([spawn(publisher.run()), spawn(Arc::clone(&latency).end_spikes())]);
             background.extend(
                 recording
                     .into_iter()
@@ -168,6 +184,7 @@ impl Lab {
                 backends,
                 exporter,
                 faults,
+                latency,
                 servers: display_addresses,
                 reach,
                 embedded,
@@ -203,6 +220,13 @@ impl Lab {
         &self.faults
     }
 
+    /// The latency that is added to the backends. Internal to Locklab.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn latency(&self) -> &Arc<AddedLatency> {
+        &self.latency
+    }
+
     /// The CPU time that the embedded servers of this kind have used so far. `None`: there are
     /// none, or their time could not be read.
     #[must_use]
@@ -224,6 +248,7 @@ impl Lab {
         let Self {
             shop,
             backends,
+            latency,
             embedded,
             release_task,
             closing,
@@ -241,7 +266,7 @@ impl Lab {
             task.await.ok();
         }
         // This ends the health probes, which would report the stopped servers as down.
-        drop((shop, backends));
+        drop((shop, backends, latency));
         let servers = embedded.into_iter().filter_map(|(_, server)| Arc::into_inner(server));
         let stop = servers.map(Embedded::stop);
         join_all(stop).await;

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use futures_util::future::try_join_all;
 
 use super::error::LabError;
-use crate::Lab;
+use crate::{Lab, latency::AddedLatency};
 use locklab_cli::{Config, Embed, Secret};
 use locklab_embedded::{Embedded, EmbeddedError, sentinel::SentinelGroup};
 use locklab_locks::clients::{
@@ -59,6 +59,15 @@ impl Endpoint {
     fn of_redis(servers: Vec<Embedded>) -> Self {
         let sockets: Vec<String> = servers.iter().map(locklab_embedded::redis::socket).collect();
         Self { url: sockets.join(","), ..Self::of(servers, Embedded::url) }
+    }
+
+    /// The same servers, through the relays of `--latency` if that applies to them.
+    fn relayed(self, backend: Backend, latency: &AddedLatency) -> Result<Self, LabError> {
+        // The address that is shown for an embedded server is complete, and no Unix socket.
+        let uses_tcp = latency.applies_to(backend) && !self.embedded.is_empty();
+        let url =
+            latency.redirect(backend, if uses_tcp { &self.display_url } else { &self.url })?;
+        Ok(Self { url, ..self })
     }
 
     /// The address of an embedded Redis that has replicas.
@@ -122,14 +131,18 @@ impl Lab {
 ///
 /// # Errors
 /// The configuration is not valid, or the embedded Redis did not start.
-pub(super) async fn open(config: &Config, exporter: &Exporter) -> Result<Servers, LabError> {
-    let (redis, redis_endpoint) = redis(config, exporter).await?;
+pub(super) async fn open(
+    config: &Config,
+    exporter: &Exporter,
+    latency: &AddedLatency,
+) -> Result<Servers, LabError> {
+    let (redis, redis_endpoint) = redis(config, exporter, latency).await?;
     let others = tokio::try_join!(
-        redlock(config, exporter),
-        etcd(config, exporter),
-        zookeeper(config, exporter),
-        database(config, exporter, Dialect::Postgres),
-        database(config, exporter, Dialect::MySql),
+        redlock(config, exporter, latency),
+        etcd(config, exporter, latency),
+        zookeeper(config, exporter, latency),
+        database(config, exporter, latency, Dialect::Postgres),
+        database(config, exporter, latency, Dialect::MySql),
     )?;
     let ((redlock, nodes), (etcd, members), (zookeeper, ensemble), postgres, mysql) = others;
     let mut display_addresses = Vec::new();
@@ -167,6 +180,7 @@ pub(super) async fn open(config: &Config, exporter: &Exporter) -> Result<Servers
 async fn redis(
     config: &Config,
     exporter: &Exporter,
+    latency: &AddedLatency,
 ) -> Result<(Arc<RedisClient>, Endpoint), LabError> {
     let endpoint = match Endpoint::named(config.redis_url.as_slice()) {
         Some(endpoint) => endpoint,
@@ -180,6 +194,7 @@ async fn redis(
             _ => Endpoint::of_redis(vec![locklab_embedded::redis::start().await?]),
         },
     };
+    let endpoint = endpoint.relayed(Backend::Redis, latency)?;
     let options = RedisOptions {
         url: endpoint.url.clone(),
         tls: config.tls.redis(),
@@ -200,6 +215,7 @@ async fn redis(
 async fn redlock(
     config: &Config,
     exporter: &Exporter,
+    latency: &AddedLatency,
 ) -> Result<Connected<RedlockClient>, LabError> {
     let endpoint = match Endpoint::named(&config.redlock_urls) {
         Some(endpoint) => Ok(endpoint),
@@ -213,7 +229,7 @@ async fn redlock(
             .to_owned()),
     };
     let endpoint = match endpoint {
-        Ok(endpoint) => endpoint,
+        Ok(endpoint) => endpoint.relayed(Backend::Redlock, latency)?,
         Err(reason) => {
             redlock::declare(exporter.registry());
             return Ok((Err(reason), Endpoint::default()));
@@ -240,7 +256,11 @@ async fn redlock(
 
 /// Connects to the etcd cluster, or starts an embedded one if the configuration asks for it.
 #[cfg(feature = "etcd")]
-async fn etcd(config: &Config, exporter: &Exporter) -> Result<Connected<EtcdClient>, LabError> {
+async fn etcd(
+    config: &Config,
+    exporter: &Exporter,
+    latency: &AddedLatency,
+) -> Result<Connected<EtcdClient>, LabError> {
     let endpoint = match Endpoint::named(&config.etcd_endpoints) {
         Some(endpoint) => Ok(endpoint),
         None if config.embeds(Embed::Etcd) => {
@@ -256,7 +276,7 @@ async fn etcd(config: &Config, exporter: &Exporter) -> Result<Connected<EtcdClie
             .to_owned()),
     };
     let endpoint = match endpoint {
-        Ok(endpoint) => endpoint,
+        Ok(endpoint) => endpoint.relayed(Backend::Etcd, latency)?,
         Err(reason) => return Ok((Err(reason), Endpoint::default())),
     };
     let options = locklab_locks::clients::etcd::EtcdOptions {
@@ -270,7 +290,11 @@ async fn etcd(config: &Config, exporter: &Exporter) -> Result<Connected<EtcdClie
 }
 
 #[cfg(not(feature = "etcd"))]
-async fn etcd(config: &Config, _: &Exporter) -> Result<Connected<EtcdClient>, LabError> {
+async fn etcd(
+    config: &Config,
+    _: &Exporter,
+    _: &AddedLatency,
+) -> Result<Connected<EtcdClient>, LabError> {
     let is_requested = !config.etcd_endpoints.is_empty() || config.embeds(Embed::Etcd);
     Ok((Err(not_compiled_in("etcd", is_requested)), Endpoint::default()))
 }
@@ -294,6 +318,7 @@ fn not_compiled_in(server: &str, is_requested: bool) -> String {
 async fn zookeeper(
     config: &Config,
     exporter: &Exporter,
+    latency: &AddedLatency,
 ) -> Result<Connected<ZooKeeperClient>, LabError> {
     use locklab_locks::clients::zookeeper::{Hosts, ZooKeeperOptions};
     let endpoint = match &config.zookeeper_hosts {
@@ -321,7 +346,7 @@ async fn zookeeper(
             .to_owned()),
     };
     let endpoint = match endpoint {
-        Ok(endpoint) => endpoint,
+        Ok(endpoint) => endpoint.relayed(Backend::ZooKeeper, latency)?,
         Err(reason) => return Ok((Err(reason), Endpoint::default())),
     };
     let hosts = endpoint.url.parse::<Hosts>()?;
@@ -340,7 +365,11 @@ async fn zookeeper(
 }
 
 #[cfg(not(feature = "zookeeper"))]
-async fn zookeeper(config: &Config, _: &Exporter) -> Result<Connected<ZooKeeperClient>, LabError> {
+async fn zookeeper(
+    config: &Config,
+    _: &Exporter,
+    _: &AddedLatency,
+) -> Result<Connected<ZooKeeperClient>, LabError> {
     let is_requested = config.zookeeper_hosts.is_some() || config.embeds(Embed::Zookeeper);
     Ok((Err(not_compiled_in("ZooKeeper", is_requested)), Endpoint::default()))
 }
@@ -350,26 +379,27 @@ async fn zookeeper(config: &Config, _: &Exporter) -> Result<Connected<ZooKeeperC
 async fn database(
     config: &Config,
     exporter: &Exporter,
+    latency: &AddedLatency,
     dialect: Dialect,
 ) -> Result<(Result<Database, String>, Endpoint), LabError> {
     let args = &config.databases;
     let name = <&str>::from(dialect);
-    let (product, url, pool_size, embed, locks) = match dialect {
+    let (product, url, pool_size, backend, locks) = match dialect {
         Dialect::Postgres => (
             "PostgreSQL",
             &args.postgres_url,
             args.postgres_pool_size,
-            Embed::Postgres,
+            Backend::Postgres,
             "postgres-locks",
         ),
         Dialect::MySql => {
-            ("MySQL", &args.mysql_url, args.mysql_pool_size, Embed::Mysql, "mysql-locks")
+            ("MySQL", &args.mysql_url, args.mysql_pool_size, Backend::MySql, "mysql-locks")
         }
     };
     let flag = format!("--{name}-url ({}_URL)", name.to_uppercase());
     let endpoint = match Endpoint::named(url.as_slice()) {
         Some(endpoint) => Ok(endpoint),
-        None if config.embeds(embed) => {
+        None if config.embeds(Embed::of(backend)) => {
             let server = match dialect {
                 Dialect::Postgres => locklab_embedded::postgres::start().await,
                 Dialect::MySql => locklab_embedded::mysql::start().await,
@@ -381,7 +411,7 @@ async fn database(
         }
     };
     let endpoint = match endpoint {
-        Ok(endpoint) => endpoint,
+        Ok(endpoint) => endpoint.relayed(backend, latency)?,
         Err(reason) => return Ok((Err(reason), Endpoint::default())),
     };
     let connect = async |kind, name, needs| {

@@ -173,6 +173,7 @@ fn app(
     App {
         api: Arc::new(api),
         exporter: Arc::clone(lab.exporter()),
+        latency: Arc::clone(lab.latency()),
         shutting_down,
         scrapes: SingleFlight::default(),
         live: Live::default(),

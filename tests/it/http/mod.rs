@@ -4,6 +4,7 @@ mod api;
 mod bad_input;
 mod client_disconnect;
 mod heavy_load;
+mod latency;
 mod lock_holders;
 mod openapi;
 mod overload;

@@ -109,8 +109,9 @@ async fn numbers_and_booleans_have_one_type() {
         }
         other => plain += usize::from(other == "integer" || other == "boolean"),
     });
-    let expected = ["base", "cap", "delay", "keep", "product", "product_id", "ttl", "wait", "work"];
-    assert_eq!(Vec::from_iter(unions), expected);
+    let expected = "base cap delay etcd for keep mysql postgres product product_id redis redlock ttl \
+                    wait work zookeeper";
+    assert_eq!(Vec::from_iter(unions).join(" "), expected);
     assert!(plain >= 24, "{plain}");
 }
 

@@ -14,7 +14,7 @@ use crate::support::{
 };
 
 /// A value of each flag that children share, other than its default, as they are told it.
-const CHANGED: [(&str, &str); 44] = [
+const CHANGED: [(&str, &str); 45] = [
     ("allowed-hosts", "a.example,b.example"),
     ("redis-url", "redis://127.0.0.1:1"),
     ("redis-prefix", "shop:"),
@@ -47,6 +47,7 @@ const CHANGED: [(&str, &str); 44] = [
     ("redis-replicas-acked", "1"),
     ("redis-ack-timeout", "400000us"),
     ("command-timeout", "9900000us"),
+    ("latency", "redis=3000us"),
     ("max-in-flight", "4097"),
     ("history", "1001"),
     ("keep", "3600000000us"),
@@ -136,7 +137,11 @@ async fn buyer_processes_inherit_the_configuration() {
         let arguments = words(buyer, "cmdline");
         let variables = words(buyer, "environ");
         assert!(!arguments.iter().any(|word| word.contains("hunter2")), "{arguments:?}");
-        for (flag, value) in inherited {
+        // Their Redis is the relay of the parent.
+        let relayed =
+            |it: &String| it.starts_with("REDIS_URL=redis://127.0.0.1:") && !it.ends_with(&url);
+        assert!(variables.iter().any(relayed), "{variables:?}");
+        for (flag, value) in inherited.into_iter().filter(|(flag, _)| *flag != "redis-url") {
             let is_inherited = variables.iter().any(|it| it.ends_with(&format!("={value}")));
             assert!(is_inherited, "--{flag}={value}: {variables:?}");
         }

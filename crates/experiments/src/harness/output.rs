@@ -109,7 +109,13 @@ async fn run_and_print<D: Document>(
     if config.stop.is_cancelled() {
         report.mark_stopped();
     }
-    Ok(emit(report.result(), report, output, render))
+    let mut heading = String::new();
+    if !config.latency.is_empty() && report.report().servers.is_empty() {
+        writeln!(io::stderr(), "locklab: --latency had no effect, because no test ran").ok();
+    } else if !config.latency.is_empty() {
+        heading = format!("Added latency per round trip: {}\n\n", config.latency.describe());
+    }
+    Ok(emit(report.result(), report, output, |report, width| heading + &render(report, width)))
 }
 
 /// The standard text of a report.

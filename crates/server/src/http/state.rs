@@ -6,11 +6,13 @@ use tokio_util::sync::CancellationToken;
 
 use crate::http::{multi_process::Fleet, races::Races, ui::live_data::Live};
 use locklab_api::{limits::single_flight::SingleFlight, state::ApiState};
+use locklab_lab::latency::AddedLatency;
 use locklab_shop::metrics::exporter::Exporter;
 
 pub struct App {
     pub api: Arc<ApiState>,
     pub exporter: Arc<Exporter>,
+    pub latency: Arc<AddedLatency>,
     /// The text of `/metrics`.
     pub scrapes: SingleFlight,
     /// The last five minutes of metrics, and the live-updating pages.

@@ -10,19 +10,23 @@ use nix::{
     unistd::Pid,
 };
 use tokio::{
-    io::{AsyncBufReadExt, BufReader},
+    io::{AsyncBufReadExt, AsyncWriteExt, BufReader},
     process::{Child, ChildStdin, Command},
+    sync::watch,
     time::{self, Duration},
 };
+use tokio_util::task::AbortOnDropHandle;
 
 use super::child_process::READY_LINE;
+use locklab_cli::LatencyFlag;
+use locklab_lab::latency::BackendLatency;
 
 /// A server process. It is killed when this is dropped.
 pub(super) struct Process {
     pub(super) pid: Pid,
     child: Child,
-    /// The process exits when its standard input closes.
-    _stdin: Option<ChildStdin>,
+    /// Owns the standard input. The process exits when that closes.
+    _stdin: AbortOnDropHandle<io::Result<()>>,
 }
 
 impl Process {
@@ -30,14 +34,18 @@ impl Process {
     ///
     /// # Errors
     /// The process could not be spawned.
-    pub(super) fn start(mut command: Command) -> io::Result<Self> {
+    pub(super) fn start(
+        mut command: Command,
+        latencies: watch::Receiver<Vec<BackendLatency>>,
+    ) -> io::Result<Self> {
         command.stdin(Stdio::piped()).stdout(Stdio::piped());
         // Ctrl-C in a terminal reaches only the supervisor, which then signals the others.
         let mut child = command.process_group(0).kill_on_drop(true).spawn()?;
         let pid = child.id().and_then(|pid| i32::try_from(pid).ok());
         let pid = Pid::from_raw(pid.ok_or(io::ErrorKind::NotFound)?);
         // Waiting for a child would close its input.
-        let _stdin = child.stdin.take();
+        let stdin = child.stdin.take().ok_or(io::ErrorKind::BrokenPipe)?;
+        let _stdin = AbortOnDropHandle::new(tokio::spawn(send_latencies(stdin, latencies)));
         Ok(Self { pid, child, _stdin })
     }
 
@@ -64,5 +72,18 @@ impl Process {
         signal::kill(self.pid, Signal::SIGCONT).ok();
         let status = time::timeout(timeout, self.child.wait()).await;
         matches!(status, Ok(Ok(status)) if status.success())
+    }
+}
+
+/// Writes the current latencies as a line, and again after each change.
+async fn send_latencies(
+    mut stdin: ChildStdin,
+    mut latencies: watch::Receiver<Vec<BackendLatency>>,
+) -> io::Result<()> {
+    loop {
+        let current: LatencyFlag =
+            latencies.borrow_and_update().iter().map(|it| (it.backend, it.current)).collect();
+        stdin.write_all(format!("{current}\n").as_bytes()).await?;
+        latencies.changed().await.map_err(io::Error::other)?;
     }
 }

@@ -101,6 +101,9 @@ pub(super) fn announce(config: &Config, lab: &HttpLab, address: SocketAddr) {
             banner += &format!("            fencing tokens have restarted, so {advice}\n");
         }
     }
+    if !config.latency.is_empty() {
+        banner += &format!("Adds latency to each round trip: {}\n", config.latency.describe());
+    }
     for Member { number, address, pid, .. } in lab.fleet().members() {
         let address = http_client::connect_address(address);
         let pid = pid.map(|pid| format!(", process {pid}")).unwrap_or_default();

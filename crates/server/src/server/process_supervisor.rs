@@ -22,7 +22,7 @@ use crate::{
     lab::HttpLab,
 };
 use locklab_cli::{Config, Secret};
-use locklab_lab::http_client;
+use locklab_lab::{http_client, latency::AddedLatency};
 
 /// The initial restart backoff. It doubles each time, up to [`BACKOFF_MAX`].
 const BACKOFF: Duration = Duration::from_millis(100);
@@ -57,6 +57,7 @@ pub(super) async fn serve(config: &Config) -> Result<(), ServerError> {
             port: port.address,
             supervisor: http_client::connect_address(supervisor.address),
             fleet: lab.fleet(),
+            latency: lab.latency(),
             shutdown_timeout: config.drain_delay + lab.longest_end(),
             stop: stop.clone(),
         };
@@ -79,6 +80,7 @@ struct ProcessGroup<'a> {
     port: SocketAddr,
     supervisor: SocketAddr,
     fleet: &'a Fleet,
+    latency: &'a AddedLatency,
     /// The shutdown timeout of a server process.
     shutdown_timeout: Duration,
     stop: CancellationToken,
@@ -124,7 +126,7 @@ impl Slot<'_> {
         command.args(["--number", &self.number.to_string()]);
         command.args(["--own", &self.address.to_string()]);
         command.args(["--supervisor", &self.group.supervisor.to_string()]);
-        let mut process = Process::start(command)?;
+        let mut process = Process::start(command, self.group.latency.subscribe())?;
         self.note(Some(process.pid), false);
         if let Err(status) = process.wait_until_ready().await? {
             return Err(ServerError::Member { number: self.number, status });

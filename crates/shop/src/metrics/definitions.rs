@@ -162,6 +162,9 @@ definitions! {
     STRATEGY_AVAILABLE: "locklab_strategy_available", Kind::Gauge,
         "The value is 1 if the strategy is available, and 0 otherwise. The /strategies page shows \
          why a strategy is unavailable.";
+    ADDED_LATENCY: "locklab_added_latency_seconds", Kind::Gauge,
+        "Shows the latency that Locklab adds to each round trip to a backend, with --latency or \
+         during a spike.";
     BUILD_INFO: "locklab_build_info", Kind::Gauge,
         "The value is always 1. The labels give the build's version and revision.";
     PROCESS_CPU_SECONDS: "process_cpu_seconds_total", Kind::Counter,

@@ -1,0 +1,137 @@
+//! `--latency` and `/latency`: relays, spikes, and the errors that name them.
+
+use locklab_shop::strategy_key::StrategyKey;
+use reqwest::Method;
+use serde_json::json;
+use tokio::time::{Duration, Instant};
+
+use crate::support::{
+    binary::{command, expect_report, measured, text, usage_error},
+    cpu_budget::{Share, reserve},
+    locklab_server::Server,
+    metrics::total,
+    polling::until,
+    standalone_redis::wait_until_unusable,
+};
+
+const GAUGE: &str = "locklab_added_latency_seconds{";
+
+/// Fails unless a purchase sells, and takes at least this long.
+async fn assert_delayed(server: &Server, lock: &str, latency: Duration) {
+    server.reset_for(lock, lock, 1).await;
+    let started = Instant::now();
+    server
+        .post(&format!("/purchase?product={lock}&lock={lock}&delay=0"))
+        .await
+        .assert_outcome("sold");
+    assert!(started.elapsed() >= latency, "{lock}: {:?}", started.elapsed());
+}
+
+#[tokio::test]
+async fn spike_reaches_every_process_is_blamed_and_ends() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&["--servers=2", "--latency=20ms"]);
+    assert_delayed(&server, "atomic", Duration::from_millis(20)).await;
+    let gauges_are = async |seconds: f64| {
+        let sum = async || total(&server.get("/metrics").await.text, GAUGE);
+        until("both processes export the latency", async || sum().await == 2.0 * seconds).await;
+    };
+    gauges_are(0.02).await;
+
+    let reply = server.post("/latency?redis=10s&for=5m").await.with_status(200);
+    let redis = &reply.json["backends"][0];
+    assert_eq!((&redis["latency_ms"], &redis["baseline_ms"]), (&json!(10_000.0), &json!(20.0)));
+    gauges_are(10.0).await;
+    let reply = server.post("/purchase").await.with_status(503);
+    assert!(reply.text.contains("Locklab added 10s of latency"), "{}", reply.text);
+    assert!(reply.text.contains("--command-timeout") && !reply.text.contains("Restart"));
+    until("/live lists the spike", async || {
+        server.get("/live").await.text.contains("Added latency of redis rose to")
+    })
+    .await;
+
+    server.post("/latency?redis=10s&for=1ms").await.with_status(200);
+    gauges_are(0.02).await;
+    until("it sells again", async || server.post("/purchase").await.json["outcome"] == "sold")
+        .await;
+    let spike = &server.get("/latency").await.json["backends"][0]["last_spike"];
+    assert!(spike["ends_in_ms"].as_f64().unwrap() <= 0.0, "{spike}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn each_backend_gets_its_own_latency() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::full(&["--latency=0", "--redlock-timeout=5s"]).await;
+    for backend in ["redlock", "etcd", "zookeeper", "postgres", "mysql"] {
+        let row = StrategyKey::rows().find(|row| <&str>::from(row.backend) == backend).unwrap();
+        // The first purchase also opens connections.
+        assert_delayed(&server, row.name, Duration::ZERO).await;
+        server.post(&format!("/latency?{backend}=100ms&for=5m")).await.with_status(200);
+        assert_delayed(&server, row.name, Duration::from_millis(100)).await;
+        assert_eq!(total(&server.get("/metrics").await.text, GAUGE), 0.1);
+        server.post(&format!("/latency?{backend}=0&for=0")).await.with_status(200);
+    }
+}
+
+#[tokio::test]
+async fn stopped_backend_is_reported_as_down() {
+    let server = Server::start(&["--latency=1ms", "--redis-url=redis://127.0.0.1:1"]);
+    wait_until_unusable(&server, "Start that server, or change --redis-url").await;
+}
+
+#[tokio::test]
+async fn invalid_spike_changes_nothing() {
+    let plain = Server::start(&[]);
+    assert_eq!(plain.get("/latency").await.json, json!({"backends": []}));
+    assert!(plain.post("/latency?redis=1ms").await.with_status(400).text.contains("--latency 0"));
+
+    let server = Server::start(&["--latency=0", "--admin-token=sesame"]);
+    server.post("/latency?redis=1ms").await.with_status(401);
+    for (query, words) in [
+        ("redis=1ms&etcd=1ms", "--latency 0 --embed etcd"),
+        ("redis=11s", "at most 10s"),
+        ("redis=1ms&for=1h", "at most 300s"),
+        ("reddis=1ms", "unknown parameter"),
+        ("for=1s", "redis=100ms"),
+    ] {
+        let request = server.request(Method::POST, &format!("/latency?{query}"));
+        let reply = server.exchange(request.bearer_auth("sesame")).await.with_status(400);
+        assert!(reply.text.contains(words), "{query}: {}", reply.text);
+    }
+    assert!(server.get("/latency").await.json["backends"][0]["last_spike"].is_null());
+}
+
+#[test]
+fn flag_is_never_ignored() {
+    for (arguments, words) in [
+        ("--latency=fast", "such as 2ms"),
+        ("--latency -1ms", "from 0 to 10s"),
+        ("--latency=mongo=1ms", "unknown backend 'mongo'"),
+        ("--latency=redis=1,redis=2", "two values for redis"),
+        ("--latency=etcd=1ms", "names etcd, which is not in use"),
+        ("compare --lock=safe --latency=mysql=1ms", "names mysql, which is not in use"),
+        ("--latency=1ms --embed=sentinel", "tc netem"),
+        ("retry --latency=1ms --redis-url=rediss://:hunter2@127.0.0.1:1", "tc netem"),
+        ("--latency=1ms --redis-url=http://127.0.0.1:1", "not a Redis URL"),
+        ("nemesis --latency=1ms", "does not support --latency"),
+        ("anomaly --latency=1ms", "does not support --latency"),
+    ] {
+        let error = usage_error(&Vec::from_iter(arguments.split(' ')));
+        assert!(error.contains(words) && !error.contains("hunter2"), "{arguments}: {error}");
+    }
+}
+
+#[tokio::test]
+async fn reports_state_the_latency() {
+    let race = ["oversell", "--lock=safe", "--concurrency=2", "--processes=2", "--latency=3ms"];
+    let report = expect_report(command(&[&race[..], &["--json"]].concat())).await;
+    let version = report["servers"][0]["version"].as_str().unwrap();
+    assert!(version.ends_with(" with 3ms of added latency"), "{version}");
+    let printed = text(&measured(command(&[&race[..], &["--quiet"]].concat())).await.stdout);
+    assert!(
+        printed.starts_with("Added latency per round trip: 3ms to every backend\n"),
+        "{printed}"
+    );
+}
