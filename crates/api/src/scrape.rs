@@ -32,6 +32,9 @@ const SERVER_METRICS: &[(&Definition, Read<Scrape>)] = &[
     (&clients::BACKEND_UP, |it, labels, value| {
         it.up.insert(labels.get("backend").to_owned(), value > 0.0);
     }),
+    (&def::ADDED_LATENCY, |it, labels, value| {
+        it.added_latency.insert(labels.get("backend").to_owned(), value);
+    }),
     (&clients::CIRCUIT_STATE, |it, labels, _| {
         it.circuits.insert(labels.get("backend").to_owned(), labels.get("state").to_owned());
     }),
@@ -257,6 +260,8 @@ pub struct Scrape {
     /// Whether each server answered when it was last asked.
     pub up: BTreeMap<String, bool>,
     pub circuits: BTreeMap<String, String>,
+    /// The added latency of each backend, in seconds. No value is 0.
+    pub added_latency: BTreeMap<String, f64>,
     /// The strategies with a stuck lock.
     pub stuck: BTreeSet<String>,
 }

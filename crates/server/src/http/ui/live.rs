@@ -121,7 +121,7 @@ fn render_page(series_store: &TimeSeriesStore, fleet: &Fleet, problems: &[Alert]
                 figcaption {
                     "Events "
                     small {
-                        (charts::MARK) " marks resets (restocks), faults and outages in the charts"
+                        (charts::MARK) " marks resets (restocks), faults, spikes and outages in the charts"
                     }
                 }
                 div tabindex="0" role="group" aria-label="Events" { (event_list::render(series_store)) }

@@ -1,5 +1,7 @@
 //! The charts of the live page.
 
+use std::collections::BTreeSet;
+
 use maud::Markup;
 use strum::VariantArray;
 
@@ -36,7 +38,7 @@ pub struct Chart {
 /// The lines of a chart, each with the index of its style.
 type Lines = Vec<(usize, Curve)>;
 
-const CHARTS: [Chart; 9] = [
+const CHARTS: [Chart; 10] = [
     Chart {
         id: "live-contention",
         title: "Contention",
@@ -59,6 +61,14 @@ const CHARTS: [Chart; 9] = [
         description: "Running total of locks that expired mid-purchase",
         unit: "",
         lines: |steps| running_totals(steps, |it| it.violations),
+        limit: None,
+    },
+    Chart {
+        id: "live-latency",
+        title: "Added latency",
+        description: "Per round trip to a backend, from --latency and spikes",
+        unit: "ms",
+        lines: added_latency,
         limit: None,
     },
     Chart {
@@ -161,6 +171,22 @@ fn durations(steps: &[Step], name: &str, seconds: fn(&Step) -> Option<f64>) -> O
 fn scheduler_wait(steps: &[Step]) -> Lines {
     let line = durations(steps, "all purchases", |step| step.load.scheduler_wait.mean());
     Vec::from_iter(line.map(|line| (0, line)))
+}
+
+/// A line for each backend with added latency, or else one line at 0.
+fn added_latency(steps: &[Step]) -> Lines {
+    let line = |name: &str| {
+        let millis = |step: &Step| 1e3 * step.added_latency.get(name).unwrap_or(&0.0);
+        Curve {
+            name: name.to_owned(),
+            points: steps.iter().map(|it| (it.at, millis(it))).collect(),
+        }
+    };
+    let backends = BTreeSet::from_iter(steps.iter().flat_map(|step| step.added_latency.keys()));
+    match backends.is_empty() && !steps.is_empty() {
+        true => vec![(INK, line("all backends"))],
+        false => backends.into_iter().map(|name| line(name)).enumerate().collect(),
+    }
 }
 
 /// All strategies share the event loop, so its delay has one line.

@@ -1,6 +1,8 @@
 //! The time axis of the live charts. It spans only the periods with purchases, and widens the short
 //! ones, so that every load test is legible, however long ago it was and whatever ran beside it.
 
+use std::collections::BTreeMap;
+
 use tokio::time::Instant;
 
 use crate::http::ui::live_data::time_series::{Second, TimeSeriesStore};
@@ -25,6 +27,8 @@ pub struct Step {
     pub took: f64,
     pub strategies: StrategyMap<Option<Counts>>,
     pub load: Load,
+    /// The highest added latency of each backend, in seconds.
+    pub added_latency: BTreeMap<String, f64>,
 }
 
 /// A sample, after its position on the axis.
@@ -127,11 +131,16 @@ impl<'a> TimeAxis<'a> {
                 took: 0.0,
                 strategies: StrategyMap::default(),
                 load: Load::default(),
+                added_latency: BTreeMap::new(),
             };
             for (at, second) in chunk {
                 step.at = *at;
                 step.took += second.took.as_secs_f64();
                 step.load.add(&second.load, 1.0);
+                for (backend, latency) in &second.added_latency {
+                    let highest = step.added_latency.entry(backend.clone()).or_default();
+                    *highest = latency.max(*highest);
+                }
                 for (_, id, counts) in &second.strategies {
                     step.strategies[*id].get_or_insert_default().merge(counts);
                 }
@@ -144,8 +153,6 @@ impl<'a> TimeAxis<'a> {
 
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeMap;
-
     use tokio::time::Duration;
 
     use super::*;

@@ -9,6 +9,7 @@ use std::{
 use tokio::time::{Duration, Instant};
 
 use locklab_api::scrape::{Counts, Load, Scrape};
+use locklab_report::summary::short;
 use locklab_shop::strategy_key::{StrategyKey, StrategyMap};
 
 pub const SPAN: Duration = Duration::from_secs(300);
@@ -25,13 +26,22 @@ pub struct Second {
     pub strategies: Vec<(u16, StrategyKey, Counts)>,
     /// The load of all servers together.
     pub load: Load,
+    /// The added latency of each backend at the later reading, in seconds. No value is 0.
+    pub added_latency: BTreeMap<String, f64>,
     /// The strategies that this process raced between the two readings.
     raced: Vec<StrategyKey>,
 }
 
 impl Second {
     fn idle(at: Instant, took: Duration) -> Self {
-        Self { at, took, strategies: Vec::new(), load: Load::default(), raced: Vec::new() }
+        Self {
+            at,
+            took,
+            strategies: Vec::new(),
+            load: Load::default(),
+            added_latency: BTreeMap::new(),
+            raced: Vec::new(),
+        }
     }
 
     /// Whether a purchase made progress or was shed.
@@ -82,6 +92,7 @@ impl TimeSeriesStore {
         self.began.get_or_insert(at);
         if let Some((before_at, before)) = &self.last {
             let mut second = Second::idle(at, at - *before_at);
+            second.added_latency.clone_from(&reading.added_latency);
             let mut happened = happened(before, &reading);
             second.add(LOCAL_SERVER, before, &reading);
             for (other, reading) in &others {
@@ -104,9 +115,10 @@ impl TimeSeriesStore {
 
     /// Adds an empty sample, for a time at which the metrics were not read.
     pub fn add_idle(&mut self, at: Instant) {
-        let Some((before_at, _)) = &mut self.last else { return };
+        let Some((before_at, reading)) = &mut self.last else { return };
         let took = at - mem::replace(before_at, at);
-        self.seconds.push_back(Second::idle(at, took));
+        let added_latency = reading.added_latency.clone();
+        self.seconds.push_back(Second { added_latency, ..Second::idle(at, took) });
         self.expire(at);
     }
 
@@ -195,6 +207,15 @@ fn happened(before: &Scrape, now: &Scrape) -> Vec<String> {
     for (backend, state) in &now.circuits {
         if state == "open" && before.circuits.get(backend).is_some_and(|it| it != "open") {
             happened.push(format!("Circuit breaker opened for {backend}"));
+        }
+    }
+    for backend in BTreeSet::from_iter(before.added_latency.keys().chain(now.added_latency.keys()))
+    {
+        let [from, to] =
+            [before, now].map(|it| it.added_latency.get(backend).copied().unwrap_or(0.0));
+        if from != to {
+            let change = if to > from { "rose" } else { "fell" };
+            happened.push(format!("Added latency of {backend} {change} to {} ms", short(to * 1e3)));
         }
     }
     happened
