@@ -7,7 +7,7 @@
 import { check, sleep } from 'k6';
 import exec from 'k6/execution';
 import http from 'k6/http';
-import { Counter, Trend } from 'k6/metrics';
+import { Counter, Gauge, Trend } from 'k6/metrics';
 
 const BASE_URL = (__ENV.BASE_URL || 'http://127.0.0.1:8080').replace(/\/+$/, '');
 const SHOWN_URL = BASE_URL.replace(/[^/]*@/, ''); // without a password
@@ -65,6 +65,7 @@ const retries = new Counter('purchase_retries');
 const ttlViolations = new Counter('ttl_violations');
 const latency = new Trend('purchase_latency', true);
 const lockWait = new Trend('lock_wait', true);
+const addedLatency = new Gauge('added_latency', true);
 const sold = new Counter('units_sold');
 const oversold = new Counter('units_oversold');
 const lostUpdates = new Counter('lost_updates');
@@ -133,6 +134,10 @@ export function setup() {
   for (const name of NAMES) {
     request('POST', `/reset?product=${run}-${name}&stock=${PHASES[name].stock}&lock=safe&keep=1d`);
   }
+  // With --latency, the summary states it. Older servers lack this route.
+  const relays = http.get(`${BASE_URL}/latency`, { ...RESPONSES, responseCallback: null });
+  const redis = relays.status === 200 && (relays.json().backends || []).find(({ name }) => name === 'redis');
+  if (redis) addedLatency.add(redis.latency_ms);
   console.log(`Open ${LINK_URL}/live, or the overview in Grafana.`);
   return { run };
 }

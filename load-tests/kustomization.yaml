@@ -15,6 +15,7 @@ configMapGenerator:
       - demo.js
       - failover-test.js
       - high-load-test.js
+      - latency-test.js
       - oversell-test.js
       - retry-comparison-test.js
       - setup.js

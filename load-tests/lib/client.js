@@ -89,6 +89,19 @@ export function tryMetrics() {
   return seriesIn((status === 200 && body) || '');
 }
 
+/**
+ * The backends to which the server adds latency. There are none if it lacks this route.
+ * @returns {{name: string, baseline_ms: number, last_spike: ?{latency_ms: number, ends_in_ms: number}}[]}
+ */
+export function tryAddedLatency() {
+  const { status, body } = http.get(`${BASE_URL}/latency`, { ...params('latency'), responseCallback: null });
+  try {
+    return (status === 200 && JSON.parse(body).backends) || [];
+  } catch {
+    return [];
+  }
+}
+
 function seriesIn(body) {
   return (series) => {
     const lines = body.split('\n').filter((it) => it.split(/[ {]/, 1)[0] === series);

@@ -1,7 +1,7 @@
 // A report as JUnit XML, for CI servers: one test case per threshold.
 
 import { escaped } from './html.js';
-import { settingsInWords } from './settings.js';
+import { latencyInWords, settingsInWords } from './settings.js';
 import { cellOf } from './text.js';
 
 /** XML 1.0 has no way to write most control characters. */
@@ -32,8 +32,9 @@ export function junitOf({ report, table }) {
     `errors="${error ? 1 : 0}"`,
     `time="${cellOf(report.duration_ms / 1000)}"`,
   ].join(' ');
-  const { run_id, grafana_url, base_url, settings } = report;
-  const properties = Object.entries({ run_id, grafana_url, base_url, ...settingsInWords(settings) })
+  const { run_id, grafana_url, base_url, settings, added_latency: added } = report;
+  const latency = added.length > 0 ? { added_latency: latencyInWords(added) } : {};
+  const properties = Object.entries({ run_id, grafana_url, base_url, ...settingsInWords(settings), ...latency })
     .map(([name, value]) => `      <property name="${name}" value="${xml(value)}"/>`);
   return `<?xml version="1.0" encoding="UTF-8"?>
 <testsuites ${counts}>

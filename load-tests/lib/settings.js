@@ -42,6 +42,16 @@ export function allSettings() {
 }
 
 /**
+ * @param {{backend: string, latency_ms: number, spike_ms: ?number}[]} added
+ * @returns {string} Such as `redis 2ms (100ms in a spike)`.
+ */
+export function latencyInWords(added) {
+  return added.map(({ backend, latency_ms: latency, spike_ms: spike }) => (
+    `${backend} ${latency}ms${spike === null ? '' : ` (${spike}ms in a spike)`}`
+  )).join(', ');
+}
+
+/**
  * Each parameter with its value as a request would have it, or with all values if the purchases differ.
  * @param {Settings[]} all
  * @returns {Record<string, string>} Such as `{ ttl: '4s or 8s' }`.

@@ -1,6 +1,7 @@
 // The end of a run: one report, shown as a table for people, and on request as files: SUMMARY_JSON
 // and SUMMARY_JUNIT for programs, SUMMARY_HTML for people who were not there.
 
+import { tryAddedLatency } from './client.js';
 import { LINK_URL, SHOWN_URL, ignoredNotes, text, unitNotes } from './config.js';
 import { ENOUGH, factsOf, lockWaitShare, statistic, thresholdsOf } from './facts.js';
 import { htmlOf } from './html.js';
@@ -42,6 +43,7 @@ export function summary(data, {
     ...(winner ? { winner: best && best.name } : {}),
     experiment,
     settings: allSettings(),
+    added_latency: endpoint || !measured ? [] : addedLatency(data.state.testRunDurationMs),
     run_id: id,
     grafana_url: endpoint ? null : grafanaLink(id, facts.lock),
     products_url: endpoint ? null : productsLink(product, facts.lock),
@@ -66,6 +68,17 @@ export function summary(data, {
   if (SUMMARY_HTML) outputs[SUMMARY_HTML] = htmlOf(shown);
   if (SUMMARY_JUNIT) outputs[SUMMARY_JUNIT] = junitOf(shown);
   return outputs;
+}
+
+/**
+ * What the server added to each round trip. `spike_ms` is that of the last spike, if it was during the run.
+ * @param {number} durationMs
+ * @returns {{backend: string, latency_ms: number, spike_ms: ?number}[]}
+ */
+function addedLatency(durationMs) {
+  return tryAddedLatency().map(({ name, baseline_ms: baseline, last_spike: spike }) => (
+    { backend: name, latency_ms: baseline, spike_ms: spike && spike.ends_in_ms > -durationMs ? spike.latency_ms : null }
+  ));
 }
 
 /** The page of the one product, in the store of its strategy, or the list of recent products. */

@@ -1,6 +1,6 @@
 // A report for the terminal.
 
-import { settingsInWords } from './settings.js';
+import { latencyInWords, settingsInWords } from './settings.js';
 
 /** Milliseconds with one decimal. */
 export function ms(value, unit = '') {
@@ -50,13 +50,14 @@ function crossedLines({ crossed_thresholds: crossed }) {
 }
 
 /** The lines that say what ran. */
-export function titleOf({ experiment, settings, base_url: url }) {
-  if (settings.length === 0) return [`${experiment}, ${url}`];
+export function titleOf({ experiment, settings, added_latency: added, base_url: url }) {
+  const latency = added.length > 0 ? [`Added latency per round trip: ${latencyInWords(added)}`] : [];
+  if (settings.length === 0) return [`${experiment}, ${url}`, ...latency];
   const { delay, ttl, ...others } = settingsInWords(settings);
   const parameters = Object.entries(others).map(([name, value]) => `${name}=${value}`);
   // Some experiments repeat these two in their name, which CI servers select by.
   const name = experiment.replace(/, (work|TTL) [\d.]+ ms/g, '');
-  return [`${name}, work ${delay}, TTL ${ttl}, ${url}`, `Parameters: ${parameters.join(', ')}`];
+  return [`${name}, work ${delay}, TTL ${ttl}, ${url}`, `Parameters: ${parameters.join(', ')}`, ...latency];
 }
 
 export const NOTHING_MEASURED = 'nothing was measured, because no purchase completed; see k6\'s log';

@@ -10,6 +10,7 @@ mod demo;
 mod distributed;
 mod failover;
 mod k6_invocation;
+mod latency;
 mod load_flags;
 mod mistakes;
 mod negative_controls;

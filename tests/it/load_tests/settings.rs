@@ -89,9 +89,9 @@ async fn every_script_states_what_the_server_received() {
     let load = ["DURATION=1s", "RATE=3", "SPIKE_RATE=3", "MAX_RATE=20", "PRODUCTS=1", "VUS=3"];
     let others = ["PAIRS=1", "CRASHES=1", "LOCKS=safe", "POLICIES=none,fifo"];
     let variables = [&load[..], &others, &["TTL=1300ms", "DELAY=3s", "WAIT=700ms"]].concat();
-    let scripts = files("load-tests", "js").into_iter().map(|(path, _)| path);
+    let scripts = files("load-tests", "js").into_iter().filter(|(_, text)| text.contains("./lib/"));
     let buys = |path: &String| path.ends_with("-test.js") && !path.contains("your-endpoint");
-    for path in scripts.filter(buys) {
+    for path in scripts.map(|(path, _)| path).filter(buys) {
         let stub = Stub::start(&answer()).await;
         let run = k6(&stub.url, path.strip_prefix("load-tests/").unwrap(), &variables).await;
         let settings = run.report["settings"].as_array().unwrap();

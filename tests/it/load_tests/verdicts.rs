@@ -63,9 +63,8 @@ async fn a_run_that_tested_nothing_says_so() {
 fn every_scenario_function_is_guarded() {
     let hooks = ["function setup(", "function teardown(", "function handleSummary("];
     let harmless = [&hooks[..], &["const options =", "function nothing() {}"]].concat();
-    // `demo.js` is plain k6. Its teardown fails if a phase had no effect.
-    let uses_lib = |path: &str| !path.contains("/lib/") && !path.ends_with("/demo.js");
-    for (path, text) in files("load-tests", "js").iter().filter(|it| uses_lib(&it.0)) {
+    // The others are plain k6, and fail if a phase had no effect.
+    for (path, text) in files("load-tests", "js").iter().filter(|it| it.1.contains("./lib/")) {
         for export in text.lines().filter(|line| line.starts_with("export ")) {
             let is_harmless = harmless.iter().any(|it| export.contains(it));
             assert!(is_harmless || export.contains(" guarded("), "{path}: {export}");
