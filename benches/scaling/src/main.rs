@@ -15,7 +15,6 @@ mod measured;
 mod model;
 mod page;
 mod ranking;
-mod relay;
 mod servers;
 mod settings;
 mod soak;

@@ -18,8 +18,9 @@ use tokio::time::Duration;
 use crate::{
     buyers::{ClientGroup, RunStats},
     model::{Limit, Purchase},
-    relay,
-    servers::{CALIBRATION_PLACEMENT, LARGEST_PLACEMENT, PLACEMENTS, REMOTE, Testbed},
+    servers::{
+        CALIBRATION_PLACEMENT, LARGEST_PLACEMENT, PLACEMENTS, REMOTE, REMOTE_LATENCY, Testbed,
+    },
 };
 
 /// How long each case is measured in each round.
@@ -125,7 +126,7 @@ impl Measured {
             cpu: self.cpu.each_ref().map(|samples| median(samples)),
             alone,
             idle: self.idle,
-            trips: (away - alone) / relay::REMOTE.as_secs_f64(),
+            trips: (away - alone) / REMOTE_LATENCY.as_secs_f64(),
             pool: if is_redis { f64::INFINITY } else { POOL },
             is_atomic: is_redis && self.row.steps.contains(&Step::Take),
             has_disk: !is_redis || !matches!(self.row.backend, Backend::Redis | Backend::Redlock),

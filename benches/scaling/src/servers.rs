@@ -20,7 +20,10 @@ use nix::{
 };
 use tokio::time::Duration;
 
-use crate::{buyers::ClientGroup, model::Site, relay};
+use crate::{buyers::ClientGroup, model::Site};
+
+/// The time that `--latency` adds to each round trip of a remote deployment.
+pub const REMOTE_LATENCY: Duration = Duration::from_millis(4);
 
 /// A deployment: the number of servers behind one port, with or without added network latency.
 #[derive(Debug, Clone, Copy)]
@@ -67,7 +70,7 @@ impl Placement {
             servers: self.servers.into(),
             cores: [u64::MAX >> (64 - self.cores(machine)), last, last],
             buyers: buyers as f64,
-            away: if self.is_remote { relay::REMOTE.as_secs_f64() } else { 0.0 },
+            away: if self.is_remote { REMOTE_LATENCY.as_secs_f64() } else { 0.0 },
         }
     }
 }
@@ -87,6 +90,20 @@ pub fn pin_to_last_core(machine: u32) -> Result<(), Cause> {
     taskset.args(["--pid", "--cpu-list", &(machine - 1).to_string(), &process::id().to_string()]);
     let is_pinned = taskset.stdout(Stdio::null()).status()?.success();
     if is_pinned { Ok(()) } else { Err("taskset has failed".into()) }
+}
+
+/// The same variables, and the one of `--latency`.
+pub fn with_latency(
+    variables: &[(&'static str, String)],
+    latency: Duration,
+) -> Vec<(&'static str, String)> {
+    [variables, &[("LOCKLAB_LATENCY", format!("{}us", latency.as_micros()))]].concat()
+}
+
+/// The loopback ports in these URLs.
+fn ports(urls: &str) -> Vec<u16> {
+    let digits = |part: &str| part.bytes().take_while(u8::is_ascii_digit).count();
+    urls.split("127.0.0.1:").skip(1).filter_map(|part| part[..digits(part)].parse().ok()).collect()
 }
 
 /// A running `locklab`, which may consist of several servers, or its hand-written baseline.
@@ -161,7 +178,9 @@ impl Locklab {
                 }
                 // This line is the last one.
                 ["try", ..] => return Ok(locklab),
-                [name, url, ..] => locklab.uses.push((name.to_owned(), url.to_owned())),
+                [name, url, ..] if line.starts_with(' ') => {
+                    locklab.uses.push((name.to_owned(), url.to_owned()))
+                }
                 _ => {}
             }
         }
@@ -192,7 +211,7 @@ impl Locklab {
     pub fn connections(&self) -> Option<Vec<(&str, usize)>> {
         let peers = proc::peers(self.pid())?;
         let each = self.uses.iter().map(|(name, urls)| {
-            let ports = relay::ports(urls);
+            let ports = ports(urls);
             (name.as_str(), peers.iter().filter(|port| ports.contains(port)).count())
         });
         Some(each.collect())
@@ -222,10 +241,7 @@ impl Testbed {
     pub async fn start(kind: &str, machine: u32) -> Result<Self, Cause> {
         let backend_host = Locklab::start(&(machine - 1).to_string(), &["--embed", kind], &[])?;
         let near = backend_host.variables()?;
-        let mut away = near.clone();
-        for (_, urls) in &mut away {
-            *urls = relay::with_latency(urls)?;
-        }
+        let away = with_latency(&near, REMOTE_LATENCY);
         let start = |place: &Placement| {
             let cores = format!("0-{}", place.cores(machine) - 1);
             let servers = place.servers.to_string();

@@ -16,8 +16,7 @@ use tokio::time::Duration;
 use crate::{
     figures::{figure, table},
     ranking::{self, Estimate},
-    relay,
-    servers::{self, Locklab},
+    servers::{self, Locklab, REMOTE_LATENCY},
     settings, tables,
     workload::{Load, Workload, interleave},
 };
@@ -25,6 +24,8 @@ use crate::{
 const UNCONTENDED: Load = Load { clients: 32, products: 32 };
 const SINGLE_CLIENT: Load = Load { clients: 1, products: 1 };
 const HOT: Load = Load { clients: 8, products: 1 };
+/// The values of `--latency` for the hot key.
+const LATENCIES: [Duration; 2] = [Duration::from_millis(1), REMOTE_LATENCY];
 /// It keeps both cores busy, and waits for no disk.
 const REFERENCE: StrategyId = StrategyId::Safe;
 /// Tail latencies and the throughput of remote backends need longer samples than ranks do.
@@ -35,8 +36,8 @@ struct Results {
     round_trips: u32,
     alone: Workload,
     hot: Workload,
-    /// A hot key, with the backends behind added network latency.
-    remote: Workload,
+    /// A hot key, at each of [`LATENCIES`].
+    remote: Vec<Workload>,
 }
 
 pub async fn run(page: Option<&str>) -> Result<(), Cause> {
@@ -48,26 +49,31 @@ pub async fn run(page: Option<&str>) -> Result<(), Cause> {
     servers::pin_to_last_core(machine)?;
     eprintln!("Starting the backends, and warming up every strategy…");
     let backend_host = Locklab::host(&(machine - 1).to_string(), &strategies)?;
-    let mut backends = backend_host.variables()?;
+    let backends = backend_host.variables()?;
     // A busy core must not make Redlock's nodes look down. The history is no part of a strategy,
     // and its batches would spill into the next sample.
     let arguments = ["--redlock-timeout", "500ms", "--history", "0"];
     let near = Locklab::start("0", &arguments, &backends)?;
-    for (_, urls) in &mut backends {
-        *urls = relay::with_latency(urls)?;
-    }
-    let away = Locklab::start("0", &arguments, &backends)?;
+    let start =
+        |latency| Locklab::start("0", &arguments, &servers::with_latency(&backends, latency));
+    let away = LATENCIES.into_iter().map(start).collect::<Result<Vec<_>, _>>()?;
     let reference =
         Workload::prepare(near.target(), REFERENCE.row(), "reference", UNCONTENDED).await?;
     let mut all = Vec::new();
     let mut uncontended_workloads = Vec::new();
     for &row in &strategies {
+        let mut remote = Vec::new();
+        for (number, server) in away.iter().enumerate() {
+            remote.push(
+                Workload::prepare(server.target(), row, &format!("away{number}"), HOT).await?,
+            );
+        }
         all.push(Results {
             row,
             round_trips: row.key().details().round_trips,
             alone: Workload::prepare(near.target(), row, "alone", SINGLE_CLIENT).await?,
             hot: Workload::prepare(near.target(), row, "hot", HOT).await?,
-            remote: Workload::prepare(away.target(), row, "away", HOT).await?,
+            remote,
         });
         uncontended_workloads
             .push(Workload::prepare(near.target(), row, "many", UNCONTENDED).await?);
@@ -75,7 +81,7 @@ pub async fn run(page: Option<&str>) -> Result<(), Cause> {
 
     let long = each.mul_f64(0.08) / LONG_ROUNDS;
     let workloads = all.iter_mut().flat_map(|Results { alone, hot, remote, .. }| {
-        [(alone, long / 2), (hot, long), (remote, long)]
+        [(alone, long / 2), (hot, long)].into_iter().chain(remote.iter_mut().map(|it| (it, long)))
     });
     interleave(workloads.collect(), LONG_ROUNDS).await?;
     let ranked = uncontended_workloads.iter().chain(all.iter().map(|it| &it.hot));
@@ -105,17 +111,17 @@ fn redis_or_row_lock(all: &[Results], uncontended: &[Estimate], hot: &[Estimate]
     let rows = ["safe-postgres", "postgres-row", "safe-mysql", "mysql-row"].into_iter().filter_map(
         |name| {
             let index = all.iter().position(|it| it.row.name == name)?;
-            let remote = figure(median(&all[index].remote.throughput));
-            Some(vec![
-                format!("`{name}`"),
-                uncontended[index].describe(),
-                hot[index].describe(),
-                remote,
-            ])
+            let local =
+                vec![format!("`{name}`"), uncontended[index].describe(), hot[index].describe()];
+            Some([local, remote_cells(&all[index])].concat())
         },
     );
-    let remote = format!("hot key at +{} ms", relay::REMOTE.as_millis());
-    table(&["strategy", "no contention", "hot key", &remote], rows)
+    let [near, far] = LATENCIES.map(|it| format!("hot key at +{} ms", it.as_millis()));
+    table(&["strategy", "no contention", "hot key", &near, &far], rows)
+}
+
+fn remote_cells(results: &Results) -> Vec<String> {
+    results.remote.iter().map(|it| figure(median(&it.throughput))).collect()
 }
 
 fn uncontended(all: &[Results], throughputs: &[Estimate]) -> String {
@@ -129,10 +135,10 @@ fn uncontended(all: &[Results], throughputs: &[Estimate]) -> String {
 }
 
 fn hot_key(all: &[Results], throughputs: &[Estimate]) -> String {
-    let away = format!("purchases/s at +{} ms", relay::REMOTE.as_millis());
-    ranked_table(all, throughputs, &["p50, ms", "p99, ms", &away], |it| {
+    let [near, far] = LATENCIES.map(|it| format!("purchases/s at +{} ms", it.as_millis()));
+    ranked_table(all, throughputs, &["p50, ms", "p99, ms", &near, &far], |it| {
         let [p50, p99] = [0.5, 0.99].map(|part| figure(it.hot.latency(part)));
-        vec![p50, p99, figure(median(&it.remote.throughput))]
+        [vec![p50, p99], remote_cells(it)].concat()
     })
 }
 
@@ -174,7 +180,10 @@ mod tests {
             round_trips: 9,
             alone: Workload::recorded(&[], &[2e-3, 10e-3]),
             hot: Workload::recorded(&[], &[1.6e-3, 8e-3]),
-            remote: Workload::recorded(&[50.0, 60.0, 80.0], &[]),
+            remote: vec![
+                Workload::recorded(&[200.0], &[]),
+                Workload::recorded(&[50.0, 60.0, 80.0], &[]),
+            ],
         });
         let throughputs = [12_000.0, 20_000.0, 13_200.0].map(|median| Estimate {
             median,
@@ -190,7 +199,7 @@ mod tests {
              | `safe` | Redis | 2–3 | 12,000 (11,000–13,000) | 2.0 | 10 | 9 | 4 |\n"
         );
         let hot = hot_key(&all, &throughputs);
-        let last = "| `safe` | Redis | 2–3 | 12,000 (11,000–13,000) | 1.6 | 8.0 | 60 |\n";
+        let last = "| `safe` | Redis | 2–3 | 12,000 (11,000–13,000) | 1.6 | 8.0 | 200 | 60 |\n";
         assert!(hot.ends_with(last), "{hot}");
     }
 

@@ -17,8 +17,7 @@ use crate::{
     measured::{CASES, Case, Measured},
     model::{Limit, Purchase, Site},
     page::{self, Block},
-    relay,
-    servers::PLACEMENTS,
+    servers::{PLACEMENTS, REMOTE_LATENCY},
 };
 
 /// The ratios of measured to predicted throughput that count as a correct prediction.
@@ -210,7 +209,7 @@ fn title(case: &Case) -> String {
     let place = PLACEMENTS[case.place];
     let servers = if place.servers == 1 { "server" } else { "servers" };
     let away = match place.is_remote {
-        true => format!(", {} ms away", relay::REMOTE.as_millis()),
+        true => format!(", {} ms away", REMOTE_LATENCY.as_millis()),
         false => String::new(),
     };
     format!("{} {servers}{away}", place.servers)
