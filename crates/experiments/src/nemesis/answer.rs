@@ -26,10 +26,10 @@ pub fn answer(report: &Report, records: &[Record], faults: usize) -> String {
     }
     for (exclusion, names) in excused {
         let whose = if names.len() == 1 { "its" } else { "their" };
-        let excluded = format!("which {whose} guarantee excludes");
+        let uncovered = format!("a case that {whose} guarantee does not cover");
         let reason = match exclusion {
-            Exclusion::LeaseExpired => format!("after a lease expired, {excluded}"),
-            Exclusion::Fault(fault) => format!("during the fault `{}`, {excluded}", fault.name()),
+            Exclusion::LeaseExpired => format!("after a lease expired, {uncovered}"),
+            Exclusion::Fault(fault) => format!("during the fault `{}`, {uncovered}", fault.name()),
             Exclusion::Control => "as expected without a distributed lock".to_owned(),
         };
         answer += &format!(" {} oversold {reason}.", names.join(", "));
@@ -73,9 +73,9 @@ mod tests {
         assert_eq!(
             answer(&report(Some(true)), &records, 3),
             "Every strategy kept its guarantee through 3 faults. `safe`, `redlock` oversold after \
-             a lease expired, which their guarantee excludes. `safe` oversold during the fault \
-             `redis-kill`, which its guarantee excludes. `none` oversold as expected without a \
-             distributed lock."
+             a lease expired, a case that their guarantee does not cover. `safe` oversold during \
+             the fault `redis-kill`, a case that its guarantee does not cover. `none` oversold as \
+             expected without a distributed lock."
         );
     }
 
