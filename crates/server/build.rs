@@ -1,9 +1,47 @@
-//! Lists the manual's images for embedding. `docs` is a link, so that `cargo package` includes it.
+//! Lists the manual's pages and images for embedding. `docs` and `load-tests.md` are links, so that
+//! `cargo package` includes them.
 
-use std::{error::Error, fs, path::Path};
+use std::{error::Error, fmt::Write, fs, path::Path};
 
-/// Writes `images.rs`: a slice with the name and content of each image in `docs/images`.
 fn main() -> Result<(), Box<dyn Error>> {
+    let out = std::env::var("OUT_DIR")?;
+    fs::write(Path::new(&out).join("topics.rs"), topics()?)?;
+    fs::write(Path::new(&out).join("images.rs"), images()?)?;
+    Ok(())
+}
+
+/// A call of `topics!` with each section of the manual's index that lists served pages.
+fn topics() -> Result<String, Box<dyn Error>> {
+    println!("cargo::rerun-if-changed=docs/README.md");
+    let index = fs::read_to_string("docs/README.md")?;
+    let mut topics = String::new();
+    for section in index.split("\n## ").skip(1) {
+        let topic = section.lines().next().unwrap_or_default();
+        let mut pages = String::new();
+        for (link, about) in section.lines().filter_map(index_row) {
+            let (name, path) = match link {
+                "../load-tests/README.md" => ("load-tests.md", "load-tests.md".to_owned()),
+                _ if link.starts_with("../") => continue,
+                _ => (link, format!("docs/{link}")),
+            };
+            let about = about.replace('`', "");
+            writeln!(pages, "{name:?}: {about:?} = {path:?},")?;
+        }
+        if !pages.is_empty() {
+            writeln!(topics, "{topic:?} {{\n{pages}}}")?;
+        }
+    }
+    Ok(format!("topics! {{\n{topics}}}\n"))
+}
+
+/// The link and the description of a row such as `| [Title](page.md) | Description. |`.
+fn index_row(line: &str) -> Option<(&str, &str)> {
+    let (_, rest) = line.strip_prefix("| [")?.split_once("](")?;
+    rest.strip_suffix(" |")?.split_once(") | ")
+}
+
+/// A slice with the name and content of each image in `docs/images`.
+fn images() -> Result<String, Box<dyn Error>> {
     println!("cargo::rerun-if-changed=docs/images");
     let mut entries = Vec::new();
     for file in fs::read_dir("docs/images")? {
@@ -16,6 +54,5 @@ fn main() -> Result<(), Box<dyn Error>> {
     }
     // Sorted, for reproducible builds.
     entries.sort();
-    let out = Path::new(&std::env::var("OUT_DIR")?).join("images.rs");
-    Ok(fs::write(out, format!("&[\n{}]\n", entries.concat()))?)
+    Ok(format!("&[\n{}]\n", entries.concat()))
 }

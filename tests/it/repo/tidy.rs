@@ -166,26 +166,15 @@ fn metric_names_follow_conventions() {
     }
 }
 
-/// The server has every page of the documentation.
+/// The server embeds the pages that the index lists.
 #[test]
-fn every_page_is_served() {
-    let source = read("crates/server/src/http/ui/docs.rs");
-    for (path, _) in files("docs", "md") {
+fn the_index_lists_every_page() {
+    let index = read("docs/README.md");
+    for (path, page) in files("docs", "md") {
         let name = path.strip_prefix("docs/").unwrap();
-        assert!(
-            source.contains(&format!("    {name:?}: ")),
-            "crates/server/src/http/ui/docs.rs lacks {name}"
-        );
-    }
-}
-
-/// The README's table is the index of `docs/` for a reader who has no server.
-#[test]
-fn the_readme_lists_every_page() {
-    let readme = read("README.md");
-    let (_, index) = readme.split_once("\n## Documentation\n").unwrap();
-    for (path, _) in files("docs", "md") {
-        assert!(index.contains(&format!("]({path})")), "the README's index lacks {path}");
+        let title = page.lines().next().unwrap().strip_prefix("# ").unwrap();
+        let row = format!("\n| [{title}]({name}) | ");
+        assert!(name == "README.md" || index.contains(&row), "docs/README.md lacks {row}");
     }
 }
 

@@ -13,10 +13,10 @@ use crate::support::{
     repository::{files, read},
 };
 
-/// The Markdown of each page, by its name on the server.
+/// The Markdown of each page, by its name on the server. The index is served as `/docs/`.
 fn manual() -> BTreeMap<String, String> {
-    let pages =
-        files("docs", "md").into_iter().map(|(path, text)| (path.replace("docs/", ""), text));
+    let pages = files("docs", "md").into_iter().filter(|(path, _)| path != "docs/README.md");
+    let pages = pages.map(|(path, text)| (path.replace("docs/", ""), text));
     pages.chain([("load-tests.md".to_owned(), read("load-tests/README.md"))]).collect()
 }
 
@@ -78,6 +78,18 @@ async fn links_images_and_code_survive_rendering() {
     ] {
         let span = format!("<span class=\"hl-{class}\">{token}</span>");
         assert!(pages[name].contains(&span), "{name} lacks {span}");
+    }
+}
+
+#[tokio::test]
+async fn the_contents_page_shows_the_index() {
+    let server = Server::start(&[]);
+    let page = html(&server, "/docs/").await;
+    let cards = plain(between(&page, "<article>", "</article>")[0]);
+    let index = read("docs/README.md").replace("../load-tests/README.md", "load-tests.md");
+    for name in manual().keys() {
+        let about = between(&index, &format!("]({name}) | "), " |\n")[0].replace('`', "");
+        assert!(cards.contains(&about), "/docs/ lacks the description of {name}: {cards}");
     }
 }
 

@@ -44,16 +44,14 @@ impl ManualPage {
     }
 }
 
-/// Declares the topics and their pages. A page is read from `docs/`, unless its text is given.
+/// Declares the topics and their pages. A page's path is relative to this package.
 macro_rules! topics {
-    (@text $name:literal) => { include_str!(concat!("../../../docs/", $name)) };
-    (@text $name:literal $text:expr) => { $text };
-    ($($topic:literal { $($name:literal: $about:literal $(= $text:expr)?,)* })*) => {
+    ($($topic:literal { $($name:literal: $about:literal = $path:literal,)* })*) => {
         static TOPICS: &[(&str, &[ManualPage])] = &[$(($topic, {
             static PAGES: [ManualPage; [$($name),*].len()] = [$(ManualPage {
                 name: $name,
                 about: $about,
-                text: topics!(@text $name $($text)?),
+                text: include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/", $path)),
                 rendered: OnceLock::new(),
             }),*];
             PAGES.as_slice()
@@ -61,65 +59,8 @@ macro_rules! topics {
     };
 }
 
-topics! {
-    "Get started" {
-        "watching.md": "Start Locklab, run your first race, and give a demo for a class or a talk.",
-    }
-    "Solve your problem" {
-        "symptoms.md": "A Stripe webhook twice, a Celery or Sidekiq job before the commit, a refund \
-            that races a shipment, a 500 from get_or_create, and deadlocks.",
-        "choosing.md": "Decide whether you need a lock, and which lock to use.",
-        "transactions.md": "Why a transaction oversells, what each isolation level changes, and \
-            the fix in Django, Rails, Laravel, JPA and Prisma.",
-        "redis-fixes.md": "Fix a race between GET and SET with WATCH and MULTI, or with a Lua script.",
-        "charging.md": "Reserve a unit, charge the card, and release the unit if the payment \
-            fails.",
-        "bookings.md": "Prevent double bookings, and duplicate rows after a double click.",
-        "run-once.md": "Run a cron job or a Kubernetes CronJob exactly once.",
-        "concurrency-limits.md": "At most N at once: semaphores, read-write locks and re-entrant \
-            locks.",
-        "fencing.md": "Reject stale writes in your own data store.",
-        "libraries.md": "The guarantee and the pitfalls of each language's lock libraries.",
-    }
-    "Check your code" {
-        "check-app.md": "Find the race in your own checkout, with its source line, and fix it.",
-        "check-app-recording.md": "Take the requests from a browser or from end-to-end tests.",
-        "check-app-services.md": "Check an application on Redis, with workers, or with a mock service.",
-        "check-app-locks.md": "Test whether your data survives the expiry of your Redis lock.",
-        "check-app-files.md": "Restore the folders that your application writes.",
-        "check-app-operations.md": "Check scripts, retries and crashes without a recording.",
-        "check-app-findings.md": "Causes, verified fixes, source lines and refusals.",
-        "check-app-ci.md": "Fail a CI build on a new race, as on GitHub Actions.",
-        "check-app-security.md": "How check-app protects your servers, files and secrets.",
-        "what-a-pass-proves.md": "The limits of check-app, its gaps and excuses, and exit code 2.",
-        "check-app-reference.md": "The flags, keys, variables, verdicts and anomalies of check-app.",
-        "check.md": "Inject faults into your own Redis lock code, in any language.",
-        "load-tests.md": "k6 scripts for Locklab and for your own endpoint."
-            = include_str!("../../../load-tests.md"),
-    }
-    "See locks fail" {
-        "how-locks-fail.md": "Races, SETNX, lease expiry, pauses, deadlocks, retries and Redlock.",
-        "mistakes.md": "How a correct lock is misused: fail open, early release, the wrong key.",
-        "failover.md": "How a failover loses locks and sales.",
-        "experiments.md": "Reproduce each failure with one command.",
-    }
-    "Reference" {
-        "strategies.md": "The guarantee and the mechanism of each strategy.",
-        "benchmarks.md": "Throughput, latency and recovery time.",
-        "http.md": "Purchases, retry policies, outcomes and the audit.",
-        "running.md": "Flags, multiple processes, Docker, Kubernetes and limits.",
-        "overload.md": "Load Locklab with wrk, hey or ab, and see whether it is the bottleneck.",
-        "servers.md": "Redis, PostgreSQL, MySQL, etcd and ZooKeeper.",
-        "metrics.md": "Prometheus metrics and Grafana dashboards.",
-        "alerts.md": "The cause and fix of each alert.",
-        "glossary.md": "The terms used in this manual.",
-    }
-    "For contributors" {
-        "architecture.md": "Request path, checkers and invariants.",
-        "simulation.md": "Inject random faults, and replay any run from its seed.",
-        "overhead.md": "What Locklab adds to a purchase, and whether it leaks.",
-    }
-}
+// `build.rs` writes the call from the manual's index, `docs/README.md`.
+include!(concat!(env!("OUT_DIR"), "/topics.rs"));
 
 fn pages() -> impl Iterator<Item = &'static ManualPage> {
     TOPICS.iter().flat_map(|(_, pages)| *pages)
@@ -231,7 +172,7 @@ fn index() -> Markup {
         h1 { "Documentation" }
         p.lead {
             "New to Locklab? Begin with the "
-            a href="/docs/watching.md" { "Quick start" } ". Need a lock now? Read "
+            a href="/docs/watching.md" { "tutorial" } ". Need a lock now? Read "
             a href="/docs/choosing.md" { "Choosing a lock" } "."
         }
         @for (topic, pages) in TOPICS {
