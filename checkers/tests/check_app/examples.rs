@@ -156,7 +156,7 @@ fn one_line(text: &str) -> String {
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn exhaustive_the_readme_leads_to_its_finding() {
-    let block = repository::readme_block("Your application", "sh");
+    let block = repository::code_block("checkers/README.md", "Your application", "sh");
     // The binary under test is already built, and in the shell's PATH.
     let script = block.strip_prefix("make binary\n").unwrap();
     let folder = tempfile::tempdir().unwrap();
@@ -165,13 +165,13 @@ async fn exhaustive_the_readme_leads_to_its_finding() {
     for command in script.lines().skip(1) {
         assert!(output.contains(command), "--example does not print `{command}`: {output}");
     }
-    let sample = repository::readme_block("Your application", "text");
+    let sample = repository::code_block("checkers/README.md", "Your application", "text");
     for paragraph in sample.split("\n\n").map(one_line) {
         assert!(output.contains(&paragraph), "the report lacks `{paragraph}`: {output}");
     }
 
     // The README's command with a client, and the one that `--example` prints for `locklab.toml`.
-    let readme = repository::read("README.md");
+    let readme = repository::read("checkers/README.md");
     let client = readme.split('`').find(|it| it.starts_with("locklab check-app --record -- "));
     for script in [client.unwrap(), "locklab check-app"] {
         let (code, output) = run(readers_shell(script, &folder.path().join("django-shop"))).await;

@@ -37,5 +37,5 @@ fn the_known_races_are_the_cases_of_their_benchmark() {
         let row = format!("| {package} {broken} | [{bug}]({link}) | {fixed} |");
         assert!(page.contains(&row), "docs/what-a-pass-proves.md lacks {row}");
     }
-    assert!(read("README.md").contains(&format!("[{} known races]", cases.len())));
+    assert!(read("checkers/README.md").contains(&format!("[{} known races]", cases.len())));
 }

@@ -45,10 +45,10 @@ pub fn package_files() -> Vec<(String, String)> {
     [files("crates", "rs"), files("checkers/check", "rs")].concat()
 }
 
-/// The first code block in this language after a heading of the README.
-pub fn readme_block(heading: &str, language: &str) -> String {
-    let readme = read("README.md");
-    let (_, section) = readme.split_once(&format!("# {heading}\n")).expect(heading);
+/// The first code block in this language after a heading of a document.
+pub fn code_block(path: &str, heading: &str, language: &str) -> String {
+    let document = read(path);
+    let (_, section) = document.split_once(&format!("# {heading}\n")).expect(heading);
     let (_, block) = section.split_once(&format!("```{language}\n")).expect(language);
     block.split_once("```").unwrap().0.to_owned()
 }
