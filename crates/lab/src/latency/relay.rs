@@ -31,6 +31,8 @@ const WINDOW: usize = 4 << 20;
 const CHUNK_MAX: usize = 16 << 10;
 /// What a chunk counts beside its bytes, so that the window also bounds the number of chunks.
 const CHUNK_OVERHEAD: usize = 64;
+/// The most by which a timer is set early. A longer wake-up is a busy machine, and does not repeat.
+const LEAD_MAX: Duration = Duration::from_micros(250);
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 /// The pause after a failed accept, as when there are no file descriptors left.
 const ACCEPT_BACKOFF: Duration = Duration::from_millis(100);
@@ -136,8 +138,9 @@ impl Relay {
         };
         let write = async {
             let mut values = self.values.clone();
+            let mut lead = Duration::ZERO;
             while let Some((arrived_at, bytes, _permit)) = in_flight.recv().await {
-                self.delay(arrived_at, &mut values).await;
+                self.delay(arrived_at, &mut values, &mut lead).await;
                 // A closed peer ends the other direction, which may still have its last message.
                 to.write_all(&bytes).await.ok();
             }
@@ -145,17 +148,30 @@ impl Relay {
         tokio::join!(read, write);
     }
 
-    /// A change also applies to chunks in flight, so nothing waits behind a spike that has ended.
-    async fn delay(&self, arrived_at: Instant, values: &mut watch::Receiver<Vec<BackendLatency>>) {
+    /// Waits until a chunk is due. A change of the latency also applies to chunks in flight, so
+    /// nothing waits behind a spike that has ended.
+    ///
+    /// An idle thread wakes up late, by 0.1 ms or more in a virtual machine. So the timer is set
+    /// early by `lead`, which is a moving average of that time.
+    async fn delay(
+        &self,
+        arrived_at: Instant,
+        values: &mut watch::Receiver<Vec<BackendLatency>>,
+        lead: &mut Duration,
+    ) {
         loop {
             let value =
                 values.borrow_and_update().iter().find(|it| it.backend == self.backend).copied();
-            let due = arrived_at + value.map_or(Duration::ZERO, |it| it.current) / 2;
-            if Instant::now() >= due {
+            let delay = value.map_or(Duration::ZERO, |it| it.current) / 2;
+            let wake_at = arrived_at + (delay - (delay / 2).min(*lead));
+            if Instant::now() >= wake_at {
                 return;
             }
             tokio::select! {
-                () = self.timer.sleep_until(due) => return,
+                () = self.timer.sleep_until(wake_at) => {
+                    *lead = (*lead * 7 + wake_at.elapsed().min(LEAD_MAX)) / 8;
+                    return;
+                }
                 Ok(()) = values.changed() => {}
             }
         }
@@ -187,7 +203,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn last_message_arrives_whole_and_never_early() {
+    async fn last_message_arrives_whole_and_delayed() {
         let added = Duration::from_millis(20);
         let values = watch::Sender::new(latency(added));
         let relays = Relays::start(values.subscribe()).unwrap();
