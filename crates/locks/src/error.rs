@@ -38,15 +38,15 @@ pub enum BackendError {
 /// The cause of a [`BackendError::Contended`] that says nothing about the lock or the backend.
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
-struct NoCapacity(&'static str);
+struct NoCapacity(Cause);
 
 impl BackendError {
     /// The error of a command that was never sent, because a pool or a queue of this process was
     /// full. Internal to Locklab.
     #[doc(hidden)]
     #[must_use]
-    pub fn no_capacity(backend: &'static str, reason: &'static str) -> Self {
-        Self::Contended { backend, cause: Box::new(NoCapacity(reason)) }
+    pub fn no_capacity(backend: &'static str, reason: impl Into<Cause>) -> Self {
+        Self::Contended { backend, cause: Box::new(NoCapacity(reason.into())) }
     }
 
     /// Whether [`Self::no_capacity`] made this error. Internal to Locklab.

@@ -99,7 +99,7 @@ impl ClientState {
         Err(BackendError::Unavailable { backend: self.name(), cause: self.with_hint(cause) })
     }
 
-    fn with_hint(&self, cause: impl Into<Cause>) -> Cause {
+    pub(super) fn with_hint(&self, cause: impl Into<Cause>) -> Cause {
         match &*self.timeout_hint.lock() {
             Some(hint) => format!("{}. {hint}", cause.into()).into(),
             None => cause.into(),

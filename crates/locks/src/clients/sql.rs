@@ -258,12 +258,13 @@ impl SqlClient {
                 client_state.probe_trigger.notify_one();
                 client_state.circuit.record(false);
                 client_state.metrics.errors[Kind::Timeout].increment(1);
-                let cause = "new connections are rejected or time out".into();
+                let cause = client_state.with_hint("new connections are rejected or time out");
                 Err(BackendError::Unavailable { backend: self.name(), cause })
             }
             Err(_) => {
                 client_state.metrics.pool_timeouts.increment(1);
-                Err(BackendError::no_capacity(self.name(), "the connection pool is exhausted"))
+                let reason = client_state.with_hint("the connection pool is exhausted");
+                Err(BackendError::no_capacity(self.name(), reason))
             }
         }
     }

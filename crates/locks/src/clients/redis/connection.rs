@@ -150,7 +150,8 @@ impl RedisClient {
         if self.health.is_up() {
             self.client_state.metrics.pool_timeouts.increment(1);
             // The backend is healthy, and only our own pool is busy.
-            return BackendError::no_capacity(self.name(), "the connection pool is exhausted");
+            let reason = self.client_state.with_hint("the connection pool is exhausted");
+            return BackendError::no_capacity(self.name(), reason);
         }
         self.client_state.unavailable(&*self.client_state.reason())
     }
