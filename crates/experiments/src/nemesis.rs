@@ -26,8 +26,8 @@ use tokio_util::sync::CancellationToken;
 
 use self::{
     checks::{Record, reaudit, settle},
-    faults::{ScheduledFault, draw, may_stick},
-    http_buyer::{Buyer, TTL},
+    faults::{COVERAGE_FAULTS, ScheduledFault, draw, may_stick},
+    http_buyer::{Buyer, LONG_WORK, TTL},
     testbed::Testbed,
     workload::{StrategyProducts, Workload},
 };
@@ -97,6 +97,9 @@ pub async fn run(config: &Config, args: &NemesisArgs) -> Result<Report, Scenario
             // Audit earlier products first, because the fault may destroy their ledger.
             renew(&workload, Some(scheduled.name)).await?;
             settle(&workload, &mut records).await?;
+            if COVERAGE_FAULTS.contains(&scheduled.name) {
+                wait_for_work_in_progress(&workload, scheduled.victim).await;
+            }
             let from_ns = clock::now_ns();
             testbed.inject(&scheduled).await?;
             let span = Span { from_ns, until_ns: clock::now_ns(), shade: Shade::Overlap };
@@ -197,6 +200,16 @@ async fn renew(workload: &Workload, fault: Option<FaultName>) -> Result<(), Scen
     let timed_out =
         |_| ScenarioError::NotMeasured("timed out creating a new product with /reset".to_owned());
     renewed.map_err(timed_out)?.map(drop)
+}
+
+/// Waits until slow purchases are in the middle of their work on the instance that a fault will
+/// hit. Only a fault that begins then makes a lock expire, or loses the reply to a write.
+async fn wait_for_work_in_progress(workload: &Workload, victim: usize) {
+    *workload.only_server.lock() = Some(victim);
+    // After a slow sale, the other clients have queued, and one of them is next.
+    wait_for_recovery(workload).await;
+    time::sleep(LONG_WORK / 2).await;
+    *workload.only_server.lock() = None;
 }
 
 /// Waits until every strategy has made a sale, except those whose lock may leak. Returns the

@@ -15,6 +15,7 @@ use super::{
     workload::{Batch, StrategyProducts, Workload},
 };
 use crate::harness::http_order;
+use locklab_cli::FaultName;
 use locklab_lab::http_client::Connection;
 use locklab_locks::{
     token::OwnerToken,
@@ -26,7 +27,7 @@ pub const TTL: Duration = Duration::from_secs(1);
 /// The work between reading and writing the stock.
 const WORK: Duration = Duration::from_millis(1);
 /// The work if a fault must hit purchases in flight.
-const LONG_WORK: Duration = Duration::from_millis(400);
+pub const LONG_WORK: Duration = Duration::from_millis(400);
 /// The initial and the maximum backoff for a lock that is held.
 const BASE: Duration = Duration::from_millis(2);
 const CAP: Duration = Duration::from_millis(50);
@@ -132,7 +133,9 @@ impl Buyer {
         };
         self.workload.settings.note(0, &order);
         let path = http_order::path(products.lock, &order);
-        let key = self.rng.random_bool(0.5).then(OwnerToken::random);
+        // Only a client with a key can find out that a lost reply was that of a sale.
+        let has_key = self.rng.random_bool(0.5) || batch.fault == Some(FaultName::RedisReplies);
+        let key = has_key.then(OwnerToken::random);
         let began = Instant::now();
         let mut result = self.send(batch, &path, key.as_ref()).await;
         let mut was_unknown = result == PurchaseResult::Unknown;
@@ -196,7 +199,8 @@ impl Buyer {
         path: &str,
         key: Option<&OwnerToken>,
     ) -> PurchaseResult {
-        let server = self.workload.server(self.rng.random_range(0..60));
+        let any = self.rng.random_range(0..60);
+        let server = self.workload.server(self.workload.only_server.lock().unwrap_or(any));
         let mut request = Request::builder().method(Method::POST).uri(path);
         request = request.header(header::HOST, server.to_string());
         if let Some(key) = key {

@@ -43,6 +43,8 @@ const SPAN_GAP_MAX_NS: u64 = 250_000_000;
 pub struct Workload {
     /// The addresses of the Locklab servers. One that was killed comes back at another address.
     pub servers: RwLock<Vec<SocketAddr>>,
+    /// Selects the server that gets all purchases, while it is set.
+    pub only_server: Mutex<Option<usize>>,
     pub strategies: Vec<StrategyProducts>,
     pub settings: Settings,
     ledgers: Semaphore,
@@ -124,7 +126,14 @@ impl Workload {
         let ledgers = Semaphore::new(CONCURRENT_AUDITS);
         let next_server = AtomicUsize::new(0);
         let settings = Settings::default();
-        Ok(Self { servers: RwLock::default(), strategies, settings, ledgers, next_server })
+        Ok(Self {
+            servers: RwLock::default(),
+            only_server: Mutex::default(),
+            strategies,
+            settings,
+            ledgers,
+            next_server,
+        })
     }
 
     pub fn server(&self, number: usize) -> SocketAddr {
