@@ -17,7 +17,7 @@ use serde_json::Value;
 use crate::case::{Case, RECORDED, Report};
 
 const FILTER: &str = "LOCKLAB_CASES";
-/// The files that each released version wrote, the oldest last.
+/// The versions that wrote the accepted files, the oldest last.
 const ACCEPTED_SUFFIXES: [&str; 5] =
     [".23c19e58.toml", ".5d5dae37.toml", ".5f6b4a40.toml", ".dc5bae83.toml", ".toml"];
 
@@ -54,10 +54,7 @@ fn assert_case(case: &Case) -> Report {
     settings.bind(|| insta::assert_snapshot!(name.as_str(), snapshot));
 
     // Users have stored such files, so these are never written again.
-    let paths = ACCEPTED_SUFFIXES.map(|suffix| format!("{RECORDED}/accepted/{name}{suffix}"));
-    let mut files = Vec::from_iter(paths.iter().filter_map(|path| fs::read_to_string(path).ok()));
-    files.dedup_by_key(|file| entries(file).replace('\n', ""));
-    for file in files {
+    for file in accepted_files("accepted", name) {
         let Report { json, text, .. } = case.judge(&runs, "", Some(&file));
         assert_eq!(json["result"], "pass", "{name} does not pass with its file:\n{file}\n{text}");
     }
@@ -76,6 +73,11 @@ fn assert_asks(case: &Case, runs: &Value, report: &Report) {
         let Report { text, .. } = case.judge(runs, "", Some(&file));
         assert!(text.starts_with("No new failure"), "{file}\n{text}");
     }
+}
+
+fn accepted_files(folder: &str, case: &str) -> Vec<String> {
+    let paths = ACCEPTED_SUFFIXES.map(|suffix| format!("{RECORDED}/{folder}/{case}{suffix}"));
+    paths.iter().filter_map(|path| fs::read_to_string(path).ok()).collect()
 }
 
 /// An accepted file without its comments and reasons.
@@ -137,6 +139,9 @@ fn every_saved_file_belongs_to_one_case() {
     let mut names = BTreeSet::new();
     for Case { name, .. } in case::all() {
         assert!(names.insert(name.clone()), "two cases are named {name}");
+        let files = ["accepted", "accepted-live"].map(|it| accepted_files(it, &name)).concat();
+        let distinct = BTreeSet::from_iter(files.iter().map(|it| entries(it).replace('\n', "")));
+        assert_eq!(files.len(), distinct.len(), "{name}: save only an accepted file that differs");
     }
     for (folder, extensions) in [
         ("accepted", &ACCEPTED_SUFFIXES[..]),
