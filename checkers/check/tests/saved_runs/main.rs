@@ -7,6 +7,7 @@ mod accuracy;
 mod advice;
 mod case;
 mod claims;
+mod footers;
 mod locks;
 
 use std::{collections::BTreeSet, env, fs, panic, path::Path};
@@ -36,7 +37,8 @@ fn assert_case(case: &Case) -> Report {
     }
 
     let anomalies = report.members("findings", "anomaly").join(", ");
-    let mut snapshot = format!("verdict: {verdict}\nanomalies: [{anomalies}]\n\n{}", report.text);
+    let text = footers::split(&report.text).map_or_else(|| report.text.clone(), |(text, _)| text);
+    let mut snapshot = format!("verdict: {verdict}\nanomalies: [{anomalies}]\n\n{text}");
     if !report.plan.is_empty() {
         snapshot += &format!("\nplanned pairs:\n  {}\n", report.plan.join("\n  "));
     }
@@ -47,11 +49,7 @@ fn assert_case(case: &Case) -> Report {
         assert!(report.narrow_text.lines().count() <= 120, "{name}:\n{}", report.narrow_text);
         snapshot += &format!("\nin a narrow terminal:\n{}", report.narrow_text);
     }
-    let mut settings = insta::Settings::new();
-    settings.set_snapshot_path(format!("{RECORDED}/snapshots"));
-    settings.set_prepend_module_to_snapshot(false);
-    settings.set_omit_expression(true);
-    settings.bind(|| insta::assert_snapshot!(name.as_str(), snapshot));
+    assert_snapshot(&format!("{RECORDED}/snapshots"), name, &snapshot);
 
     // Users have stored such files, so these are never written again.
     for file in accepted_files("accepted", name) {
@@ -59,6 +57,14 @@ fn assert_case(case: &Case) -> Report {
         assert_eq!(json["result"], "pass", "{name} does not pass with its file:\n{file}\n{text}");
     }
     report
+}
+
+fn assert_snapshot(folder: &str, name: &str, text: &str) {
+    let mut settings = insta::Settings::new();
+    settings.set_snapshot_path(folder);
+    settings.set_prepend_module_to_snapshot(false);
+    settings.set_omit_expression(true);
+    settings.bind(|| insta::assert_snapshot!(name, text));
 }
 
 /// A possible race leads the report, until `--strict` fails it or `--accept` silences it.
@@ -125,6 +131,7 @@ fn every_case_has_its_verdict_and_its_snapshot() {
     }
     assert_eq!(failed, [""; 0], "see \"Reviewing a changed snapshot\" in checkers/check/README.md");
     if reports.len() == cases.len() {
+        assert_snapshot(RECORDED, "footers", &footers::list(&reports));
         assert_every_id_occurs(&reports);
         locks::assert_each_fix_is_followed(&reports);
         reports.retain(|(case, _)| !case.is_of_lock());
