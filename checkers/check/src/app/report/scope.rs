@@ -43,22 +43,33 @@ pub(super) fn commands(project: &Project) -> Vec<Fact> {
 }
 
 pub(super) fn facts(check: &CheckResult<'_>, is_pass: bool) -> Vec<Fact> {
-    let project = check.project;
-    let testbed = &check.testbed;
-    let sum = |count: fn(&PairResult<'_>) -> usize| check.pairs.iter().map(count).sum::<usize>();
-    let mut facts = commands(project);
-    let mut add = |name, is_notable, text: Option<String>| {
-        facts.extend(text.filter(|it| !it.is_empty()).map(|text| Fact { name, text, is_notable }));
-    };
-    let steps =
-        || check.pairs.iter().flat_map(|it| it.baseline.starting_with(Role::A).steps_of(Role::A));
-    if let Some(pair) = check.pairs.first().filter(|_| project.operations().len() == 1) {
+    let mut facts = Facts(commands(check.project));
+    facts.add_operation(check);
+    facts.add_search(check, is_pass);
+    facts.add_waits_and_errors(check);
+    facts.add_testbed(check);
+    facts.add_comparison(check);
+    facts.add_limits(check);
+    facts.0
+}
+
+/// The facts, in the order of the report. One without a text is left out.
+struct Facts(Vec<Fact>);
+
+impl Facts {
+    fn add(&mut self, name: &'static str, is_notable: bool, text: impl Into<Option<String>>) {
+        let text = text.into().filter(|it| !it.is_empty());
+        self.0.extend(text.map(|text| Fact { name, text, is_notable }));
+    }
+
+    fn add_operation(&mut self, check: &CheckResult<'_>) {
+        let Some(pair) = check.pairs.first().filter(|_| check.project.operations().len() == 1)
+        else {
+            return;
+        };
         let count = |is_counted: fn(Kind) -> bool| {
-            pair.baseline
-                .starting_with(Role::A)
-                .steps_of(Role::A)
-                .filter(|it| is_counted(it.statement.kind))
-                .count() as u64
+            let steps = pair.baseline.starting_with(Role::A).steps_of(Role::A);
+            steps.filter(|it| is_counted(it.statement.kind)).count() as u64
         };
         let text = format!(
             "{}, {} and {}",
@@ -66,158 +77,142 @@ pub(super) fn facts(check: &CheckResult<'_>, is_pass: bool) -> Vec<Fact> {
             counted(count(|it| it == Kind::Redis), "Redis command", "Redis commands"),
             counted(count(|it| it == Kind::Call), "outside call", "outside calls"),
         );
-        add("One operation", false, Some(text));
+        self.add("One operation", false, text);
         let serial = pair.baseline.serial.iter().take(4).map(finding_title::successes);
-        add("Serial runs", false, Some(serial.collect::<Vec<_>>().join("; ")));
+        self.add("Serial runs", false, Vec::from_iter(serial).join("; "));
     }
-    add("Schedules", true, Some(schedules(check)));
-    add(
-        "No Redis lock",
-        true,
-        lock_content::lacks_required_lock(check).then(|| lock_wording::DEFINITION.to_owned()),
-    );
-    add("Out of time", is_pass, testbed.bottleneck.clone());
-    let Shard { number, count } = project.shard;
-    add(
-        "Shard",
-        true,
-        (count > 1)
-            .then(|| format!("{number} of {count}. The other shards have the other schedules")),
-    );
-    let is_symmetric = check.pairs.iter().any(|it| it.baseline.operations.is_identical());
-    add(
-        "Symmetry",
-        false,
-        is_symmetric.then(|| {
-            "both copies send the very same request, so only one was paused first".to_owned()
-        }),
-    );
-    let has_searched = project.replay.is_some()
-        && check.pairs.iter().any(|it| !it.progress.is_replay && it.schedules() > 0);
-    add(
-        "Replay",
-        true,
-        has_searched.then(|| {
-            "the statements have changed since that schedule, so Locklab searched all schedules"
-                .to_owned()
-        }),
-    );
 
-    let stalled = sum(|it| it.stalled);
-    add("Other waits", true, (stalled > 0).then(|| format!("in {stalled} of the schedules, an actor waited outside the database, so another one went on")));
-    let conflicts: BTreeSet<String> =
-        check.pairs.iter().flat_map(|it| &it.conflicts).map(ToString::to_string).collect();
-    let conflicts = Vec::from_iter(conflicts).join(" or ");
-    add(
-        "Errors",
-        true,
-        (!conflicts.is_empty())
-            .then(|| format!("an operation failed with {conflicts}, and left the rows correct")),
-    );
-    let restarts = testbed.restart_reason.as_ref();
-    add(
-        "Restarts",
-        true,
-        restarts.map(|it| format!("the application was restarted for each run: {it}")),
-    );
-    add(
-        "Restore",
-        false,
-        testbed.copy_reason.as_ref().map(|it| {
-            format!("from a copy of the server, with the schema compared too, because {it}")
-        }),
-    );
+    fn add_search(&mut self, check: &CheckResult<'_>, is_pass: bool) {
+        self.add("Schedules", true, schedules(check));
+        if lock_content::lacks_required_lock(check) {
+            self.add("No Redis lock", true, lock_wording::DEFINITION.to_owned());
+        }
+        self.add("Out of time", is_pass, check.testbed.bottleneck.clone());
+        let Shard { number, count } = check.project.shard;
+        if count > 1 {
+            let text = format!("{number} of {count}. The other shards have the other schedules");
+            self.add("Shard", true, text);
+        }
+        if check.pairs.iter().any(|it| it.baseline.operations.is_identical()) {
+            let text = "both copies send the very same request, so only one was paused first";
+            self.add("Symmetry", false, text.to_owned());
+        }
+        let has_searched =
+            check.pairs.iter().any(|it| !it.progress.is_replay && it.schedules() > 0);
+        if check.project.replay.is_some() && has_searched {
+            let text = "the statements have changed since that schedule, so Locklab searched all schedules";
+            self.add("Replay", true, text.to_owned());
+        }
+    }
 
-    add(
-        "Seed",
-        true,
-        testbed.is_seed_reused.then(|| {
-            "reused from an earlier check, because `setup-inputs` have not changed".to_owned()
-        }),
-    );
+    fn add_waits_and_errors(&mut self, check: &CheckResult<'_>) {
+        let stalled: usize = check.pairs.iter().map(|it| it.stalled).sum();
+        if stalled > 0 {
+            let text = format!(
+                "in {stalled} of the schedules, an actor waited outside the database, so another \
+                 one went on"
+            );
+            self.add("Other waits", true, text);
+        }
+        let conflicts: BTreeSet<String> =
+            check.pairs.iter().flat_map(|it| &it.conflicts).map(ToString::to_string).collect();
+        let conflicts = Vec::from_iter(conflicts).join(" or ");
+        if !conflicts.is_empty() {
+            let text = format!("an operation failed with {conflicts}, and left the rows correct");
+            self.add("Errors", true, text);
+        }
+    }
 
-    let background = testbed.background_statements as u64;
-    add(
-        "Never paused",
-        false,
-        (background > 0).then(|| {
-            format!(
-                "{} that the idle application repeats",
-                counted(background, "statement", "statements")
-            )
-        }),
-    );
-    let is_mariadb = testbed.versions[0].starts_with("MariaDB") && project.db_server.is_none();
-    add(
-        "Settings",
-        false,
-        is_mariadb.then(|| {
-            "innodb_snapshot_isolation is off, as in MySQL, unless the setup turns it on".to_owned()
-        }),
-    );
-    let generated: BTreeSet<String> = check
-        .pairs
-        .iter()
-        .flat_map(|it| &it.baseline.references.all)
-        .flat_map(|it| it.pattern.generated())
-        .collect();
-    add(
-        "Differs in every run",
-        false,
-        Some(list(Vec::from_iter(generated))).filter(|it| !it.is_empty()).map(|it| {
-            format!("{it}. These are compared by renaming, or as offsets from the start")
-        }),
-    );
-    let references = check.pairs.iter().flat_map(|pair| &pair.baseline.references.all);
-    let cells: BTreeSet<String> =
-        references.flat_map(|it| it.pattern.uncompared()).map(|cell| cell.to_string()).collect();
-    add("Any value matches", true, Some(list(Vec::from_iter(cells))));
-    add(
-        "Ignored",
-        true,
-        Some(
-            project
-                .ignore
-                .iter()
-                .chain(&testbed.heartbeats)
-                .cloned()
-                .collect::<Vec<_>>()
-                .join(", "),
-        ),
-    );
-    add(REFUSED, true, testbed.refusals.clone());
-    let isolation = if testbed.is_isolated { "on" } else { "off (see --isolate)" };
-    add("Isolation", false, Some(isolation.to_owned()));
+    fn add_testbed(&mut self, check: &CheckResult<'_>) {
+        let testbed = &check.testbed;
+        if let Some(reason) = &testbed.restart_reason {
+            let text = format!("the application was restarted for each run: {reason}");
+            self.add("Restarts", true, text);
+        }
+        if let Some(reason) = &testbed.copy_reason {
+            let text = format!(
+                "from a copy of the server, with the schema compared too, because {reason}"
+            );
+            self.add("Restore", false, text);
+        }
+        if testbed.is_seed_reused {
+            let text = "reused from an earlier check, because `setup-inputs` have not changed";
+            self.add("Seed", true, text.to_owned());
+        }
+        if testbed.background_statements > 0 {
+            let count = counted(testbed.background_statements as u64, "statement", "statements");
+            self.add("Never paused", false, format!("{count} that the idle application repeats"));
+        }
+        if testbed.versions[0].starts_with("MariaDB") && check.project.db_server.is_none() {
+            let text =
+                "innodb_snapshot_isolation is off, as in MySQL, unless the setup turns it on";
+            self.add("Settings", false, text.to_owned());
+        }
+    }
+
+    fn add_comparison(&mut self, check: &CheckResult<'_>) {
+        let references = || check.pairs.iter().flat_map(|it| &it.baseline.references.all);
+        let generated: BTreeSet<String> =
+            references().flat_map(|it| it.pattern.generated()).collect();
+        let generated = list(Vec::from_iter(generated));
+        if !generated.is_empty() {
+            let text = format!(
+                "{generated}. These are compared by renaming, or as offsets from the start"
+            );
+            self.add("Differs in every run", false, text);
+        }
+        let cells: BTreeSet<String> =
+            references().flat_map(|it| it.pattern.uncompared()).map(|it| it.to_string()).collect();
+        self.add("Any value matches", true, list(Vec::from_iter(cells)));
+        let ignored = check.project.ignore.iter().chain(&check.testbed.heartbeats);
+        self.add("Ignored", true, Vec::from_iter(ignored.cloned()).join(", "));
+    }
+
+    fn add_limits(&mut self, check: &CheckResult<'_>) {
+        self.add(REFUSED, true, check.testbed.refusals.clone());
+        let isolation = if check.testbed.is_isolated { "on" } else { "off (see --isolate)" };
+        self.add("Isolation", false, isolation.to_owned());
+        self.add("Not compared", true, not_compared(check.project));
+        self.add("Not checked", true, not_checked(check));
+    }
+}
+
+fn not_compared(project: &Project) -> String {
     let in_redis = match (project.db.is_sql(), &project.worker) {
         (true, _) => "and Redis keys that are only appended to, incremented or changed by scripts",
         (false, Some(_)) => "the order within a list or a stream, and the keys of the queue",
         (false, None) => "and the order within a list or a stream",
     };
-    add("Not compared", true, Some(format!("{NOT_COMPARED}, {in_redis}")));
+    format!("{NOT_COMPARED}, {in_redis}")
+}
+
+fn not_checked(check: &CheckResult<'_>) -> String {
+    let project = check.project;
     let mut unchecked = vec!["a third operation", "a third pause", "two requests in one process"];
-    unchecked.extend(
-        (!project.operations().iter().all(|it| it.is_idempotent))
-            .then_some("crashes (see --idempotent)"),
-    );
-    unchecked.extend(steps().any(|it| it.statement.kind == Kind::Redis).then_some(
-        if check.locks.is_empty() {
+    if !project.operations().iter().all(|it| it.is_idempotent) {
+        unchecked.push("crashes (see --idempotent)");
+    }
+    let mut steps =
+        check.pairs.iter().flat_map(|it| it.baseline.starting_with(Role::A).steps_of(Role::A));
+    if steps.any(|it| it.statement.kind == Kind::Redis) {
+        unchecked.push(if check.locks.is_empty() {
             "a pause that outlasts a Redis TTL (see `locklab check`)"
         } else {
             "the expiry of other Redis keys"
-        },
-    ));
-    unchecked
-        .extend(project.serve.is_some().then_some("work that starts over 4 s after the response"));
-    unchecked.extend(
-        uses_watch(check).then_some(
-            "whether requests share a Redis connection (`WATCH` protects nothing there)",
-        ),
-    );
-    let skips_operations = project.recording.as_ref().is_some_and(|it| it.skips_operations);
-    unchecked.extend(skips_operations.then_some("the operations in locklab.toml (omit --record)"));
+        });
+    }
+    if project.serve.is_some() {
+        unchecked.push("work that starts over 4 s after the response");
+    }
+    if uses_watch(check) {
+        unchecked
+            .push("whether requests share a Redis connection (`WATCH` protects nothing there)");
+    }
+    if project.recording.as_ref().is_some_and(|it| it.skips_operations) {
+        unchecked.push("the operations in locklab.toml (omit --record)");
+    }
     unchecked.push("your production settings");
-    add("Not checked", true, Some(unchecked.join(", ")));
-    facts
+    unchecked.join(", ")
 }
 
 fn uses_watch(check: &CheckResult<'_>) -> bool {
