@@ -85,6 +85,19 @@ const GUARDS: i32 = 0x4c4c_5247;
 /// schema can hold a shop. It is NULL if there is no tag, and lock functions then do nothing.
 const TAG_KEY: &str = "hashtext(COALESCE(CAST(current_schema() AS TEXT), '') || ?)";
 
+/// A statement that tries the lock. It returns `$granted` on success, 0 if the lock is held, and
+/// NULL on a standby, which would grant the lock while others take it at the primary.
+macro_rules! try_lock {
+    ($granted:literal) => {
+        concat!(
+            "SELECT CAST(CASE WHEN pg_is_in_recovery() THEN NULL \
+             WHEN pg_try_advisory_lock(?) THEN ",
+            $granted,
+            " ELSE 0 END AS BIGINT)"
+        )
+    };
+}
+
 /// The value for [`TAG_KEY`].
 fn tag_text(tag: Tag) -> String {
     format!(" {tag}")
@@ -134,10 +147,7 @@ impl SessionLockSql for Advisory {
     // No two servers have been started in the same microsecond.
     const SESSION: &str = "SELECT CAST(pg_backend_pid() AS BIGINT), \
         CAST(EXTRACT(EPOCH FROM pg_postmaster_start_time()) * 1000000 AS BIGINT)";
-    // A standby would grant the lock, too, while others take it at the primary.
-    const TRY: &str = "SELECT CAST(CASE WHEN pg_is_in_recovery() THEN NULL \
-                                   WHEN pg_try_advisory_lock(?) THEN pg_backend_pid() \
-                                   ELSE 0 END AS BIGINT)";
+    const TRY: &str = try_lock!("pg_backend_pid()");
     // A session that answers still holds what it was granted.
     const IS_HELD: &str = "SELECT CAST(1 AS BIGINT) WHERE CAST(? AS BIGINT) IS NOT NULL";
     const RELEASE: &str = "SELECT CAST(CAST(pg_advisory_unlock(?) AS INT) AS BIGINT)";
@@ -197,11 +207,13 @@ impl SessionLockSql for Advisory {
         if let Some(wait) = wait {
             return wait_for(session, *key, tag, wait).await;
         }
-        let granted = format!(
-            "CASE WHEN pg_try_advisory_lock_shared({TAGS}, {TAG_KEY}) IS NOT FALSE \
-             THEN pg_backend_pid() END"
+        let sql = format!(
+            try_lock!(
+                "CASE WHEN pg_try_advisory_lock_shared({}, {}) IS NOT FALSE \
+                 THEN pg_backend_pid() END"
+            ),
+            TAGS, TAG_KEY
         );
-        let sql = Self::TRY.replace("pg_backend_pid()", &granted);
         let tag = tag.map(tag_text);
         let values = [(*key).into(), Value::Text(tag.as_deref())];
         let rows: Vec<(Option<i64>,)> =
