@@ -54,19 +54,20 @@ pub enum StrategyId {
 }
 
 impl StrategyId {
-    /// All strategies, in the order in which documents and reports list them.
+    /// The strategies that have an id, in display order. Added strategies, such as `safe-postgres`,
+    /// have none.
     pub fn all() -> impl Iterator<Item = Self> {
         <Self as VariantArray>::VARIANTS.iter().copied()
     }
 
-    /// The names of all strategies.
+    /// The names of the strategies in [`Self::all`].
     #[must_use]
     pub fn names() -> &'static [&'static str] {
         <Self as VariantNames>::VARIANTS
     }
 }
 
-/// No strategy has this name. The message lists the names that exist.
+/// No strategy has this name. The message lists [`StrategyId::names`].
 #[derive(Debug, thiserror::Error)]
 #[error("expected one of {}", StrategyId::names().join(", "))]
 pub struct UnknownStrategy;
