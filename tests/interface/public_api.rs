@@ -1,5 +1,5 @@
 //! Compile-only test of the released Rust API: if this module does not compile, neither does some
-//! user's program. Keep the old name as a `#[doc(hidden)]` item instead of editing an entry, and
+//! user's program. Keep the old name in its package's `compat.rs` instead of editing an entry, and
 //! add new items when they are released.
 //!
 //! Each `mod` lists the paths of one module, and every entry is checked under each of them:
@@ -12,7 +12,7 @@
 //! | `fields` | an access to each field |
 //! | `enum` | an exhaustive `match` |
 //! | `variants` | a pattern for each variant of a `#[non_exhaustive]` enum |
-#![allow(unused, clippy::all, reason = "this code is never run")]
+#![allow(deprecated, unused, clippy::all, reason = "this code is never run")]
 
 use std::future::Ready;
 

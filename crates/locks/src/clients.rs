@@ -62,6 +62,5 @@ pub mod zookeeper {
         feature, which is on by default";
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::status as standing;
+pub use crate::compat::standing;

@@ -104,18 +104,3 @@ impl BackendError {
         matches!(self, Self::Unknown { .. })
     }
 }
-
-// Former names, kept for compatibility. Do not use them in new code.
-impl BackendError {
-    #[doc(hidden)]
-    #[must_use]
-    pub fn is_passing(&self) -> bool {
-        self.is_transient()
-    }
-
-    #[doc(hidden)]
-    #[must_use]
-    pub fn into_undone(self) -> Self {
-        self.into_not_executed()
-    }
-}

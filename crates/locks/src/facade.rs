@@ -207,12 +207,3 @@ async fn acquire(
     let options = LeaseOptions { extensions: u32::MAX, ..LeaseOptions::with_ttl(ttl) };
     Ok(manager.acquire(&name, &options, retry_options).await?.into_lease())
 }
-
-// Former names, kept for compatibility. Do not use them in new code.
-impl Locks {
-    #[doc(hidden)]
-    #[must_use]
-    pub fn keeper(&self) -> &LockManager {
-        self.manager()
-    }
-}

@@ -316,14 +316,6 @@ impl Faults {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
-impl Faults {
-    #[doc(hidden)]
-    pub async fn strike(&self, step: Step) -> Result<(), BackendError> {
-        self.inject(step).await
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -388,19 +388,5 @@ impl Acquired {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::manager as keeper;
-
-impl Lease {
-    #[doc(hidden)]
-    pub fn hand_over(&mut self, cause: OrphanCause) {
-        self.release_in_background(cause);
-    }
-
-    #[doc(hidden)]
-    #[must_use]
-    pub fn forgone(&self) -> Option<&str> {
-        self.degraded_reason()
-    }
-}
+pub use crate::compat::keeper;

@@ -226,6 +226,7 @@
 pub mod clients;
 #[doc(hidden)]
 pub use locklab_parsers::duration;
+mod compat;
 pub mod error;
 mod facade;
 #[doc(hidden)]
@@ -278,10 +279,5 @@ pub use self::{
     wait::{RetryOptions, RetryPolicy},
 };
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::ReleaseOutcome as Release;
-#[doc(hidden)]
-pub use self::clients as wires;
-#[doc(hidden)]
-pub use self::metrics as measure;
+pub use self::compat::{Release, measure, wires};

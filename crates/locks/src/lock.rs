@@ -365,14 +365,11 @@ pub trait Lock: Waitable {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
-#[doc(hidden)]
-pub use self::ReleaseOutcome as Release;
-#[doc(hidden)]
-pub use self::WaitLimit as Queueing;
 #[cfg(any(feature = "mysql", feature = "postgres", feature = "redis"))]
 #[doc(hidden)]
-pub use self::constructors as ready;
+pub use crate::compat::ready;
 #[cfg(feature = "sql")]
 #[doc(hidden)]
-pub use self::sql_session as sessions;
+pub use crate::compat::sessions;
+#[doc(hidden)]
+pub use crate::compat::{Queueing, Release};

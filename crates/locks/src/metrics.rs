@@ -160,6 +160,5 @@ macro_rules! definitions {
     };
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::GaugeGuard as Raised;
+pub use crate::compat::Raised;

@@ -47,9 +47,8 @@ impl RandomSource {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::RandomSource as Source;
+pub use crate::compat::Source;
 
 #[cfg(test)]
 mod tests {

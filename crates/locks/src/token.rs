@@ -124,9 +124,8 @@ impl fmt::Debug for OwnerToken {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::OwnerToken as Token;
+pub use crate::compat::Token;
 
 #[cfg(test)]
 mod tests {

@@ -225,15 +225,8 @@ pub async fn retry<T, E, F: Future<Output = Result<Option<T>, E>>>(
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::RetryOptions as Patience;
-#[doc(hidden)]
-pub use self::RetryOutcome as Tried;
-#[doc(hidden)]
-pub use self::RetryPolicy as Policy;
-#[doc(hidden)]
-pub use self::fifo as line;
+pub use crate::compat::{Patience, Policy, Tried, line};
 
 #[cfg(test)]
 mod tests {

@@ -323,23 +323,6 @@ async fn next_route(
     Some((route.member?, route.epoch))
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
-impl EtcdClient {
-    #[doc(hidden)]
-    pub fn fit(&self) -> Result<(), BackendError> {
-        self.ensure_healthy()
-    }
-
-    #[doc(hidden)]
-    pub async fn found<T, F: Future<Output = Result<T, Error>>>(
-        &self,
-        op: Op,
-        send: impl Fn(Client) -> F,
-    ) -> Result<Option<T>, BackendError> {
-        self.command_or_not_found(op, send).await
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use std::io;

@@ -77,12 +77,3 @@ impl fmt::Debug for Health {
         f.debug_tuple("Health").field(&*self.status.borrow()).finish()
     }
 }
-
-// Former names, kept for compatibility. Do not use them in new code.
-impl Health {
-    #[doc(hidden)]
-    #[must_use]
-    pub fn standing(&self) -> ServerStatus {
-        self.status()
-    }
-}

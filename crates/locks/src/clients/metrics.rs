@@ -369,14 +369,5 @@ impl ReplicationMetrics {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::BackendKind as Wire;
-
-impl BackendMetrics {
-    #[doc(hidden)]
-    #[must_use]
-    pub fn silent(kind: BackendKind, name: &'static str) -> Arc<Self> {
-        Self::noop(kind, name)
-    }
-}
+pub use crate::compat::Wire;

@@ -315,20 +315,5 @@ impl fmt::Debug for RedisClient {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::DedicatedConnection as Exclusive;
-#[doc(hidden)]
-pub use self::RequiredCommand as Right;
-#[doc(hidden)]
-pub use self::ScriptCall as Call;
-#[doc(hidden)]
-pub use self::Subscriber as Wakeups;
-
-impl RedisClient {
-    #[doc(hidden)]
-    #[must_use]
-    pub fn wakeups(&self) -> &Subscriber {
-        self.subscriber()
-    }
-}
+pub use crate::compat::{Call, Exclusive, Right, Wakeups};

@@ -446,6 +446,5 @@ impl Node {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::RedlockClient as Nodes;
+pub use crate::compat::Nodes;

@@ -294,13 +294,5 @@ impl SqlClient {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::Requirements as Needs;
-
-impl SqlClient {
-    #[doc(hidden)]
-    pub fn session_aside(self: &Arc<Self>) -> BoxFuture<'_, Result<Session, BackendError>> {
-        self.admin_session()
-    }
-}
+pub use crate::compat::Needs;

@@ -331,19 +331,6 @@ impl Supervisor {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
-impl ZooKeeperClient {
-    #[doc(hidden)]
-    pub async fn found<T>(
-        &self,
-        op: Op,
-        session: &Client,
-        send: impl AsyncFnOnce(&Client) -> Result<T, Error>,
-    ) -> Result<Option<T>, BackendError> {
-        self.command_or_not_found(op, session, send).await
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -302,40 +302,5 @@ fn whole_ms(ttl: Duration) -> Duration {
     Duration::from_millis(ttl.as_millis() as u64).max(Duration::from_millis(1))
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::LeaseOptions as Wish;
-#[doc(hidden)]
-pub use self::LockManager as Keeper;
-
-impl LeaseOptions {
-    #[doc(hidden)]
-    #[must_use]
-    pub fn lasting(ttl: Duration) -> Self {
-        Self::with_ttl(ttl)
-    }
-}
-
-impl LockManager {
-    #[doc(hidden)]
-    pub async fn contend<'a, T, E, F: Future<Output = Result<Option<T>, E>>>(
-        &self,
-        name: &Name,
-        retry_options: &'a RetryOptions,
-        attempt: impl FnMut(Option<WaitLimit<'a>>) -> F,
-    ) -> RetryOutcome<T, E> {
-        self.retry_until_acquired(name, retry_options, attempt).await
-    }
-
-    #[doc(hidden)]
-    #[must_use]
-    pub fn drawing_from(self, source: RandomSource) -> Self {
-        self.with_random_source(source)
-    }
-
-    #[doc(hidden)]
-    #[must_use]
-    pub fn silent(lock: impl Lock + 'static, releases: ReleaseQueue) -> Self {
-        Self::without_metrics(lock, releases)
-    }
-}
+pub use crate::compat::{Keeper, Wish};

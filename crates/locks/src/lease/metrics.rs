@@ -60,12 +60,3 @@ impl LeaseMetrics {
         Self::new(&NoopRecorder, "")
     }
 }
-
-// Former names, kept for compatibility. Do not use them in new code.
-impl LeaseMetrics {
-    #[doc(hidden)]
-    #[must_use]
-    pub fn silent() -> Self {
-        Self::noop()
-    }
-}

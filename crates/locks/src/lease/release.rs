@@ -217,9 +217,8 @@ impl Orphan {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::OrphanCause as Cause;
+pub use crate::compat::Cause;
 
 #[cfg(test)]
 mod tests {

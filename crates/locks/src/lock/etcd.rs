@@ -53,6 +53,5 @@ mod protocol;
 
 pub use self::protocol::EtcdLock;
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::EtcdLock as LeaseKey;
+pub use crate::compat::LeaseKey;

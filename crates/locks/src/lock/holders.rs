@@ -99,9 +99,8 @@ pub trait Holders: Send + Sync {
 /// The maximum number of names per lookup. etcd allows 128 operations per request.
 pub const NAMES_MAX: usize = 100;
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::Expiry as Ends;
+pub use crate::compat::Ends;
 
 #[cfg(test)]
 mod tests {

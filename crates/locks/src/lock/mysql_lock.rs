@@ -327,9 +327,8 @@ impl SessionLockSql for MySqlNamedLock {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::MySqlNamedLock as Named;
+pub use crate::compat::Named;
 
 #[cfg(test)]
 mod tests {

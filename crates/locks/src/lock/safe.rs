@@ -350,6 +350,5 @@ impl KeyLockVariant for Safe {}
 /// The lock of `safe`.
 pub type SafeLock = KeyLock<Safe>;
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::KeyLockVariant as Variant;
+pub use crate::compat::Variant;

@@ -420,8 +420,5 @@ impl<W: SessionLockSql + 'static> Holders for SessionLock<W> {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::SessionHolder as Seen;
-#[doc(hidden)]
-pub use self::SessionLockSql as Words;
+pub use crate::compat::{Seen, Words};

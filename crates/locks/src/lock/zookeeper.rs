@@ -55,6 +55,5 @@ mod sequence_numbers;
 
 pub use self::protocol::ZooKeeperLock;
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::ZooKeeperLock as SessionNode;
+pub use crate::compat::SessionNode;

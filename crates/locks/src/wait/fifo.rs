@@ -219,8 +219,5 @@ impl<K: Clone + Eq + Hash, W, T> Shared<K, W, T> {
 #[cfg(test)]
 mod tests;
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::FifoPermit as Turn;
-#[doc(hidden)]
-pub use self::FifoQueues as Lines;
+pub use crate::compat::{Lines, Turn};

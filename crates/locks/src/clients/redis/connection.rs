@@ -267,11 +267,3 @@ impl Connection {
         }
     }
 }
-
-// Former names, kept for compatibility. Do not use them in new code.
-impl RedisClient {
-    #[doc(hidden)]
-    pub fn fit(&self, name: &str) -> Result<(), BackendError> {
-        self.ensure_healthy(name)
-    }
-}
