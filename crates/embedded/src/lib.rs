@@ -6,6 +6,7 @@
 mod account;
 pub mod clean_env;
 pub mod cluster;
+mod compat;
 #[cfg(feature = "etcd")]
 pub mod etcd;
 pub mod fake_clock;
@@ -312,11 +313,8 @@ fn free_address(program: &'static str) -> Result<SocketAddr, EmbeddedError> {
     reserve().map_err(|source| EmbeddedError::Start { program, source })
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::clean_env as private;
-#[doc(hidden)]
-pub use self::fake_clock as clock;
+pub use self::compat::{clock, private};
 
 #[cfg(test)]
 mod tests {

@@ -139,6 +139,5 @@ async fn is_own_server(pooler: &Embedded, file: &str) -> bool {
     console(pooler, "SHOW CONFIG").await.is_ok_and(|rows| rows.iter().any(is_file))
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::PoolMode as Lends;
+pub use crate::compat::Lends;

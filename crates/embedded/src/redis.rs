@@ -220,6 +220,5 @@ pub(super) async fn is_own_server(server: &Embedded) -> bool {
     pid == Some(server.server.as_raw())
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::RedisSpec as Place;
+pub use crate::compat::Place;

@@ -144,6 +144,5 @@ async fn sentinel(primary: &RedisSpec) -> Result<Embedded, EmbeddedError> {
     sentinel.with_version(programs::version(program)).wait_until_ready(is_own_server).await
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::SentinelGroup as Watched;
+pub use crate::compat::Watched;

@@ -1,6 +1,7 @@
 //! Scenario reports, rendered as terminal text, JSON or HTML.
 
 pub mod ci;
+mod compat;
 mod export;
 mod headline;
 pub mod html;
@@ -170,15 +171,8 @@ impl Report {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::CheckResult as Met;
-#[doc(hidden)]
-pub use self::LockOutcome as LockDid;
-#[doc(hidden)]
-pub use self::svg as draw;
-#[doc(hidden)]
-pub use self::timeline::from_history as held;
+pub use self::compat::{LockDid, Met, draw, held};
 
 #[cfg(test)]
 mod tests {

@@ -104,6 +104,5 @@ pub struct TimeSeries {
     pub marks: Vec<(f64, char)>,
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::TimeSeries as Course;
+pub use crate::compat::Course;

@@ -6,6 +6,7 @@ pub mod check;
 pub mod check_app;
 mod check_command;
 mod ci_output;
+mod compat;
 
 pub use locklab_experiments::{
     Doing, ONCE, ProgressHandle, ScenarioError, carry_out, choose, decision, run,
@@ -13,6 +14,5 @@ pub use locklab_experiments::{
 #[doc(hidden)]
 pub use locklab_experiments::{run_anomalies, run_pitfalls};
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::ProgressHandle as Watched;
+pub use self::compat::Watched;

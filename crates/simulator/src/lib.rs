@@ -5,6 +5,7 @@
 //! The servers are in-process fake Redis servers, each with its own clock.
 
 pub mod cases;
+mod compat;
 pub mod explain;
 pub mod fake_redis;
 mod faulty_lock;
@@ -121,12 +122,5 @@ pub fn explain(
     explain::tell(case, seed, &excluded, mutation)
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::LockBug as Blunder;
-#[doc(hidden)]
-pub use self::explain as story;
-#[doc(hidden)]
-pub use self::fake_redis as server;
-#[doc(hidden)]
-pub use self::schedule as plan;
+pub use self::compat::{Blunder, plan, server, story};

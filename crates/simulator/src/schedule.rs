@@ -259,6 +259,5 @@ impl Case {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::FaultKind as Trouble;
+pub use crate::compat::Trouble;
