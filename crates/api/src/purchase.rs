@@ -187,7 +187,7 @@ async fn spawn_purchase(
 
     let PurchaseRequest { strategy, ref order, .. } = request;
     let parent = span::parent(&HeaderExtractor(&parts.headers));
-    let span = span::purchase_under(strategy, order, parts.method.as_str(), parent);
+    let span = span::request(strategy, order, parts.method.as_str(), parent);
     let product = order.items[0].product.clone();
     let cancel_guard = order.patience.gone.clone().drop_guard();
     let client_guard = permit.awaited();
@@ -266,10 +266,10 @@ impl PurchaseRequest {
         async move {
             let Self { strategy, ref mut order, .. } = self;
             let (receipt, contended) = match self.idempotency_key.take() {
-                Some(key) => app.shop.purchase_idempotent_under(strategy, order, key).await,
+                Some(key) => app.shop.execute_idempotent(strategy, order, key).await,
                 None => app.shop.purchase_with_contention(strategy, order).await,
             };
-            app.log.note_under(strategy, order, &receipt);
+            app.log.record(strategy, order, &receipt);
             span::end(&receipt);
             drop((gauge_guard, permit));
             let reply = self.reply(&app, receipt, contended);

@@ -332,7 +332,7 @@ mod tests {
     #[test]
     fn scrape_parses_recorded_metrics() {
         let exporter = Exporter::default();
-        let metrics = ShopMetrics::new(exporter.registry(), |_| exporter.registry());
+        let metrics = ShopMetrics::with_registries(exporter.registry(), |_| exporter.registry());
         let safe = &metrics.strategies[StrategyId::Safe];
         safe.purchases[Outcome::Sold].increment(3);
         let before = Scrape::of(&exporter.render_overview());

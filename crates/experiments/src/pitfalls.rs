@@ -86,7 +86,7 @@ async fn run_part(
         });
         runs.extend(run.await.and_then(|it| part.known(it)).flatten());
         // Also after a signal: a lock without a TTL would stay in the user's Redis forever.
-        if let Some(manager) = harness.lab.shop().lock_manager_under(lock) {
+        if let Some(manager) = harness.lab.shop().lock_manager_of(lock) {
             part.known(manager.lock().clear(&product).await);
         }
     }
@@ -100,7 +100,7 @@ impl Trial<'_> {
 
     /// Asks Redis who holds the lock, and for how long.
     async fn holder(self) -> Result<Option<Holder>, ScenarioError> {
-        let manager = self.harness.lab.shop().lock_manager_under(self.lock);
+        let manager = self.harness.lab.shop().lock_manager_of(self.lock);
         let Some(holders) = manager.and_then(|it| it.lock().holders()) else {
             let reason = "the lock cannot be inspected. Implement `Lock::holders` for it";
             return Err(ScenarioError::NotMeasured(reason.to_owned()));

@@ -278,16 +278,5 @@ impl Backends {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::BackendStatus as Found;
-#[doc(hidden)]
-pub use self::redis_acl as rights;
-
-impl Backends {
-    #[doc(hidden)]
-    #[must_use]
-    pub fn reason_against(&self, strategy: &Strategy) -> Option<String> {
-        self.unavailable_reason(strategy)
-    }
-}
+pub use crate::compat::{Found, rights};

@@ -22,10 +22,5 @@ pub mod strategy;
 #[doc(hidden)]
 pub mod strategy_key;
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::audit as verdict;
-#[doc(hidden)]
-pub use self::lock_free as sell;
-#[doc(hidden)]
-pub use self::run_id as run;
+pub use self::compat::{run, sell, verdict};

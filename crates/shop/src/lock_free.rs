@@ -128,8 +128,5 @@ pub fn note_sales(receipt: &Receipt, recorder: &mut OrderRecorder, since_ns: u64
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::Dependencies as Parts;
-#[doc(hidden)]
-pub use self::LockFreeStrategy as Sell;
+pub use crate::compat::{Parts, Sell};

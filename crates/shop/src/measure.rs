@@ -7,6 +7,5 @@ pub mod sample;
 
 pub use locklab_proc as proc;
 
-// Former paths, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use crate::metrics::{definitions, exporter, runtime};
+pub use crate::compat::{definitions, exporter, runtime};

@@ -89,13 +89,9 @@ impl Order {
         LeaseOptions { ttl: self.ttl, extensions: self.extensions, faults: self.faults.clone() }
     }
 
-    /// The strategy and the items as text, in the order in which they are locked.
-    #[must_use]
-    pub fn describe(&self) -> String {
-        self.describe_under(self.base())
-    }
-
-    pub(crate) fn describe_under(&self, strategy: StrategyKey) -> String {
+    /// The strategy and the items as text, in lock order. A retry with the same idempotency key
+    /// must have the same fingerprint.
+    pub(crate) fn fingerprint(&self, strategy: StrategyKey) -> String {
         let item = |item: &Item| format!("{} {}", item.quantity, item.product);
         let items: Vec<String> = self.items.iter().map(item).collect();
         format!("{}: {}", strategy.row().name, items.join(", "))
@@ -109,23 +105,8 @@ impl Order {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::lease_owners as holding;
-#[doc(hidden)]
-pub use crate::history::clock_offset as offset;
-#[doc(hidden)]
-pub use crate::history::recorder;
-#[doc(hidden)]
-pub use crate::history::writer as delivery;
-
-impl Order {
-    #[doc(hidden)]
-    #[must_use]
-    pub fn wish(&self) -> LeaseOptions {
-        self.lease_options()
-    }
-}
+pub use crate::compat::{delivery, holding, offset, recorder};
 
 #[cfg(test)]
 mod tests {

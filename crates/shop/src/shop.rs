@@ -28,7 +28,7 @@ pub(crate) mod wait_observer;
 
 use std::sync::Arc;
 
-use futures_util::future::BoxFuture;
+use futures_util::{FutureExt, future::BoxFuture};
 use tokio::{
     sync::Notify,
     time::{self, Duration, Instant},
@@ -159,15 +159,10 @@ impl Shop {
     }
 
     /// The lock manager of a strategy's lock. `None`: it needs no lock, or has no server here.
-    #[must_use]
-    pub fn lock_manager(&self, strategy: StrategyId) -> Option<&Arc<LockManager>> {
-        self.lock_manager_under(strategy.into())
-    }
-
-    /// Like [`Self::lock_manager`], for any strategy. Internal to Locklab.
+    /// Internal to Locklab.
     #[doc(hidden)]
     #[must_use]
-    pub fn lock_manager_under(&self, strategy: StrategyKey) -> Option<&Arc<LockManager>> {
+    pub fn lock_manager_of(&self, strategy: StrategyKey) -> Option<&Arc<LockManager>> {
         match &self.strategies[strategy] {
             StrategyImpl::Lock(manager) => Some(manager),
             StrategyImpl::Absent(_) | StrategyImpl::LockFree(_) => None,
@@ -181,7 +176,7 @@ impl Shop {
         if strategy == StrategyId::Fenced {
             return Some(Arc::clone(&self.leader_manager));
         }
-        self.lock_manager(strategy).cloned()
+        self.lock_manager_of(strategy.into()).cloned()
     }
 
     /// Executes an order. A failure is an outcome too: the receipt says how the order ended, and
@@ -191,40 +186,28 @@ impl Shop {
     /// Dropping the future passes a lease that may be held to the release task, which releases it.
     /// A write that has been sent is not recalled.
     pub fn purchase<'a>(&'a self, order: &'a Order) -> BoxFuture<'a, Receipt> {
-        self.purchase_under(order.base(), order)
+        Box::pin(self.run(order.base(), order).map(|(receipt, _)| receipt))
     }
 
-    /// Like [`Self::purchase`], for any strategy. Internal to Locklab.
-    #[doc(hidden)]
-    pub fn purchase_under<'a>(
-        &'a self,
-        strategy: StrategyKey,
-        order: &'a Order,
-    ) -> BoxFuture<'a, Receipt> {
-        Box::pin(async move {
-            let observer = WaitObserver::new(strategy, order, &self.metrics);
-            let receipt = self.execute(strategy, order, &observer).await;
-            self.complete(strategy, order, receipt, observer.is_contended()).0
-        })
-    }
-
-    /// Like [`Self::purchase_under`], and also tells whether the purchase found its lock held or
-    /// waited behind another. `None` if no purchase waits under this strategy, and for a replay.
-    /// Internal to Locklab.
+    /// Like [`Self::purchase`], for any strategy. Also tells whether the purchase found its lock
+    /// held or waited behind another: `None` if no purchase waits under this strategy, and for a
+    /// replay. Internal to Locklab.
     #[doc(hidden)]
     pub fn purchase_with_contention<'a>(
         &'a self,
         strategy: StrategyKey,
         order: &'a Order,
     ) -> BoxFuture<'a, (Receipt, Option<bool>)> {
-        Box::pin(async move {
-            let observer = WaitObserver::new(strategy, order, &self.metrics);
-            let receipt = self.execute(strategy, order, &observer).await;
-            self.complete(strategy, order, receipt, observer.is_contended())
-        })
+        Box::pin(self.run(strategy, order))
     }
 
-    async fn execute(
+    async fn run(&self, strategy: StrategyKey, order: &Order) -> (Receipt, Option<bool>) {
+        let observer = WaitObserver::new(strategy, order, &self.metrics);
+        let receipt = self.sell(strategy, order, &observer).await;
+        self.complete(strategy, order, receipt, observer.is_contended())
+    }
+
+    async fn sell(
         &self,
         strategy: StrategyKey,
         order: &Order,
@@ -240,7 +223,7 @@ impl Shop {
                 return receipt;
             }
         };
-        let mut recorder = self.recorder.begin_under(strategy, order);
+        let mut recorder = self.recorder.start(strategy, order);
         match &self.strategies[strategy] {
             StrategyImpl::Lock(manager) => {
                 let mut purchase = LockedPurchase {
@@ -282,7 +265,7 @@ impl Shop {
         recorder.end(&completion_event(&receipt));
         if receipt.outcome.is_decided() && !matches!(receipt.failure, Some(Failure::Absent(_))) {
             for Item { product, .. } in &order.items {
-                self.recent_products.note_under(Some(strategy), product);
+                self.recent_products.touch(product, Some(strategy));
             }
         }
         receipt.duration = started.elapsed();
@@ -478,30 +461,5 @@ async fn tally(stock: &dyn Stock, product: &Product) -> Result<Option<Tally>, Ba
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::LookupError as LookError;
-#[doc(hidden)]
-pub use self::contention as presence;
-#[doc(hidden)]
-pub use self::factory as shelf;
-#[doc(hidden)]
-pub use self::leader as term;
-#[doc(hidden)]
-pub use self::lock_holders as locks;
-#[doc(hidden)]
-pub use self::recent_products as lately;
-
-impl Shop {
-    #[doc(hidden)]
-    #[must_use]
-    pub fn leading(&self, strategy: StrategyId) -> Option<Arc<LockManager>> {
-        self.leader_lock(strategy)
-    }
-
-    #[doc(hidden)]
-    #[must_use]
-    pub fn keeper(&self, strategy: StrategyId) -> Option<&Arc<LockManager>> {
-        self.lock_manager(strategy)
-    }
-}
+pub use crate::compat::{LookError, lately, locks, presence, shelf, term};

@@ -194,6 +194,7 @@ pub trait Stock: IdempotencyStore + Send + Sync {
     ///
     /// # Errors
     /// Those of [`Self::write`].
+    #[cfg_attr(clippy, deprecated = "kept only for compatibility")]
     async fn write_as(
         &self,
         strategy: StrategyId,
@@ -221,6 +222,7 @@ pub trait Stock: IdempotencyStore + Send + Sync {
     ///
     /// # Errors
     /// The store could not be read.
+    #[cfg_attr(clippy, deprecated = "kept only for compatibility")]
     async fn attribute_oversell(
         &self,
         seller: StrategyId,
@@ -264,6 +266,7 @@ pub trait Stock: IdempotencyStore + Send + Sync {
     ///
     /// # Errors
     /// Those of [`Self::raise_bar`].
+    #[cfg_attr(clippy, deprecated = "kept only for compatibility")]
     async fn raise_bar_as(
         &self,
         strategy: StrategyId,
@@ -378,17 +381,8 @@ pub trait Stock: IdempotencyStore + Send + Sync {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::AuditInput as Evidence;
-#[doc(hidden)]
-pub use self::PendingRecord as Note;
-#[doc(hidden)]
-pub use self::WriteOutcome as Written;
-#[doc(hidden)]
-pub use self::idempotency as answer;
-#[doc(hidden)]
-pub use self::stores as stocks;
+pub use crate::compat::{Evidence, Note, Written, answer, stocks};
 
 #[cfg(test)]
 mod tests {

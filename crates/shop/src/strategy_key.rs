@@ -1,7 +1,7 @@
 //! Identifies a strategy inside the program. Unlike [`StrategyId`], the set of keys can grow.
 //!
 //! Released types, such as `Order`, can hold only the id of a strategy's *base*: the released
-//! strategy that is most like it. So the key travels beside them, to functions named `…_under`.
+//! strategy that is most like it. So functions take the key beside them.
 //! `clippy.toml` rejects a read of those ids, which would report the base in place of the strategy.
 //!
 //! Internal to Locklab: any version may change or remove these items, and the functions that take

@@ -116,7 +116,7 @@ impl Process {
             keep: Duration::MAX,
         });
         let condition = Arc::<Condition>::default();
-        if let Some(manager) = shop.lock_manager(setting.strategy) {
+        if let Some(manager) = shop.lock_manager_of(setting.strategy.into()) {
             let lock = Arc::clone(manager.lock());
             let bug = setting.blunder;
             let network = network.clone();

@@ -239,7 +239,8 @@ async fn an_own_lock_replaces_only_that_of_its_strategy() {
     static OWN: LazyLock<Arc<dyn Lock>> = LazyLock::new(|| Arc::new(NoLock));
     let config = Cli::parse_from(["locklab".to_owned()].into_iter().chain(timeout_flags())).config;
     let lab = Lab::open_with_lock(&config, StrategyId::Safe, |_| Arc::clone(&OWN)).await.unwrap();
-    let is_own = |id| Arc::ptr_eq(lab.shop().lock_manager(id).unwrap().lock(), &OWN);
+    let is_own =
+        |id: StrategyId| Arc::ptr_eq(lab.shop().lock_manager_of(id.into()).unwrap().lock(), &OWN);
     assert_eq!([StrategyId::Safe, StrategyId::Watchdog].map(is_own), [true, false]);
     lab.close().await;
 }

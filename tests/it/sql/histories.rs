@@ -99,7 +99,7 @@ async fn oversized_record_batch_is_split() {
     let (recorder, tasks) = recorder::channel(true, harness.exporter.registry());
     let order = harness.order(&product);
     for _ in 0..RECORDS {
-        drop(recorder.begin(&order));
+        drop(recorder.start(harness.strategy, &order));
     }
     let backends = Arc::new(harness.clients);
     let tasks = tasks.into_iter().map(|it| it.run(Arc::clone(&stocks), Arc::clone(&backends)));

@@ -48,6 +48,5 @@ pub const REDIS: &[RequiredCommand] = &[
     ("UNSUBSCRIBE", 1),
 ];
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::{OPTIMISTIC_COMMAND as TO_WATCH, OPTIONAL_COMMANDS as REDIS_WISHES};
+pub use crate::compat::{REDIS_WISHES, TO_WATCH};

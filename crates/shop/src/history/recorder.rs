@@ -26,7 +26,7 @@ use crate::{
     product::Product,
     run_id::RunId,
     stock::{PendingRecord, ledger::Generation},
-    strategy::{StrategyId, server::Store},
+    strategy::server::Store,
     strategy_key::StrategyKey,
 };
 use locklab_locks::{
@@ -114,15 +114,12 @@ pub fn channel(recording: bool, registry: &Registry) -> (Recorder, Vec<RecorderT
 }
 
 impl Recorder {
-    /// Begins the record of an order.
+    /// Begins the record of an order. Internal to Locklab.
+    #[doc(hidden)]
     #[must_use]
-    pub fn begin(&self, order: &Order) -> OrderRecorder {
-        self.begin_under(order.base(), order)
-    }
-
-    pub(crate) fn begin_under(&self, strategy: StrategyKey, order: &Order) -> OrderRecorder {
+    pub fn start(&self, strategy: StrategyKey, order: &Order) -> OrderRecorder {
         let products = order.items.iter().map(|item| &item.product);
-        let mut recorder = self.join_under(strategy, &order.id, order.run_id.clone(), products);
+        let mut recorder = self.attach(strategy, &order.id, order.run_id.clone(), products);
         (recorder.store, recorder.releases_on_drop) = (order.store(), true);
         for (index, item) in order.items.iter().enumerate() {
             recorder.note(index, EventKind::Invoke { quantity: item.quantity });
@@ -131,18 +128,7 @@ impl Recorder {
     }
 
     /// Begins a further record of an order that another process has begun, for these products.
-    #[must_use]
-    pub fn join<'a>(
-        &self,
-        order_id: &OwnerToken,
-        run_id: Option<RunId>,
-        strategy: StrategyId,
-        products: impl IntoIterator<Item = &'a Product>,
-    ) -> OrderRecorder {
-        self.join_under(strategy.into(), order_id, run_id, products)
-    }
-
-    pub(crate) fn join_under<'a>(
+    pub(crate) fn attach<'a>(
         &self,
         strategy: StrategyKey,
         order_id: &OwnerToken,
@@ -359,17 +345,8 @@ impl Drop for OrderRecorder {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::OrderRecorder as Trail;
-
-impl Recorder {
-    #[doc(hidden)]
-    #[must_use]
-    pub fn holdings(&self) -> &LeaseOwners {
-        self.lease_owners()
-    }
-}
+pub use crate::compat::Trail;
 
 #[cfg(test)]
 mod tests {
@@ -377,7 +354,7 @@ mod tests {
     use tokio::time::Duration;
 
     use super::*;
-    use crate::metrics::exporter::Exporter;
+    use crate::{metrics::exporter::Exporter, strategy::StrategyId};
 
     /// The clocks of stores and of other processes go on meanwhile, and leases run out.
     #[test]
@@ -398,7 +375,7 @@ mod tests {
     fn events_before_a_reset_are_dropped() {
         let order = Order::of(StrategyId::Safe, Product::default());
         let (recorder, mut tasks) = channel(true, Exporter::default().registry());
-        let mut order_recorder = recorder.begin(&order);
+        let mut order_recorder = recorder.start(order.base(), &order);
         for generation in ["before", "after"] {
             order_recorder.learn(0, &Generation(generation.to_owned()));
             order_recorder.note(0, EventKind::Read { since_ns: 0, stock: 1, sold: 0 });
@@ -418,7 +395,7 @@ mod tests {
         let crashed = EventKind::Unknown { step: Step::Work };
         for (end, last) in [(Some(crashed), "unknown"), (None, "released")] {
             let (recorder, mut tasks) = channel(true, Exporter::default().registry());
-            let mut order_recorder = recorder.begin(&order);
+            let mut order_recorder = recorder.start(order.base(), &order);
             let token = OrderRecorder::token(&order.id);
             let fencing_token = None;
             let until_ns = None;

@@ -16,6 +16,5 @@ pub fn get() -> &'static str {
     REVISION.get().copied().unwrap_or("unknown")
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::set as tell;
+pub use crate::compat::tell;

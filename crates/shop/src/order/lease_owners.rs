@@ -51,17 +51,7 @@ struct Table {
 impl LeaseOwners {
     /// Remembers a lease until [`LeaseOwnerGuard::end`] is called. If the result is dropped
     /// instead, the lease counts as left behind.
-    pub fn enter(
-        &self,
-        strategy: StrategyId,
-        product: &Product,
-        token: &OwnerToken,
-        order_id: Option<&OwnerToken>,
-    ) -> LeaseOwnerGuard {
-        self.enter_under(strategy.into(), product, token, order_id)
-    }
-
-    pub(crate) fn enter_under(
+    pub(crate) fn register(
         &self,
         strategy: StrategyKey,
         product: &Product,
@@ -94,12 +84,7 @@ impl LeaseOwners {
     }
 
     /// The leases of in-flight orders, and then recently abandoned ones, newest first.
-    #[must_use]
-    pub fn all(&self) -> Vec<LeaseOwner> {
-        self.with_strategies().into_iter().map(|(_, owner)| owner).collect()
-    }
-
-    pub(crate) fn with_strategies(&self) -> Vec<(StrategyKey, LeaseOwner)> {
+    pub(crate) fn list(&self) -> Vec<(StrategyKey, LeaseOwner)> {
         let table = self.0.lock();
         table.held.values().rev().chain(table.abandoned.iter().rev()).cloned().collect()
     }
@@ -149,13 +134,8 @@ impl Drop for LeaseOwnerGuard {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::LeaseOwner as Holding;
-#[doc(hidden)]
-pub use self::LeaseOwnerGuard as Holds;
-#[doc(hidden)]
-pub use self::LeaseOwners as Holdings;
+pub use crate::compat::{Holding, Holdings, Holds};
 
 #[cfg(test)]
 mod tests {
@@ -165,15 +145,15 @@ mod tests {
     fn dropped_guard_marks_its_lease_abandoned() {
         let owners = LeaseOwners::default();
         let product = Product::default();
-        let enter = |token| owners.enter(StrategyId::Safe, &product, token, None);
+        let enter = |token| owners.register(StrategyId::Safe.into(), &product, token, None);
         let tokens: Vec<OwnerToken> =
             (0..ABANDONED_MAX + 2).map(|_| OwnerToken::random()).collect();
         let ended = enter(&tokens[0]);
         let active = enter(&tokens[1]);
         ended.end();
-        assert_eq!(owners.all().len(), 1);
+        assert_eq!(owners.list().len(), 1);
         tokens[1..].iter().for_each(|token| drop(enter(token)));
-        let all = owners.all();
+        let all: Vec<_> = owners.list().into_iter().map(|(_, owner)| owner).collect();
         assert_eq!((all.len(), all[0].is_left, all[1].is_left), (ABANDONED_MAX + 1, false, true));
         assert_eq!(all[1].token, tokens[ABANDONED_MAX + 1], "the oldest is forgotten");
         drop(active);

@@ -49,14 +49,9 @@ impl PurchaseLog {
         Self { slow, failed: LogRateLimit::per_second(), delayed: LogRateLimit::per_second() }
     }
 
-    /// Logs a purchase that has ended, if it failed or was slow.
-    pub fn note(&self, order: &Order, receipt: &Receipt) {
-        self.note_under(order.base(), order, receipt);
-    }
-
-    /// Like [`Self::note`], for any strategy. Internal to Locklab.
+    /// Logs a purchase that has ended, if it failed or was slow. Internal to Locklab.
     #[doc(hidden)]
-    pub fn note_under(&self, strategy: StrategyKey, order: &Order, receipt: &Receipt) {
+    pub fn record(&self, strategy: StrategyKey, order: &Order, receipt: &Receipt) {
         // These are backend faults, not caused by the request or by contention. A row lock timeout
         // only means a lost race.
         let is_server_error = |it: &&Failure| {
@@ -134,9 +129,8 @@ impl LogRateLimit {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::LogRateLimit as Limit;
+pub use crate::compat::Limit;
 
 #[cfg(test)]
 mod tests {

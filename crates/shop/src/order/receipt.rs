@@ -268,6 +268,5 @@ impl Receipt {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::failed_at as at;
+pub use crate::compat::at;

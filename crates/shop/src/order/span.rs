@@ -32,16 +32,10 @@ pub fn parent(headers: &dyn Extractor) -> Option<Context> {
 }
 
 /// The span of a whole purchase by an HTTP request with this method, as a child of the client's
-/// span.
-#[must_use]
-pub fn purchase(order: &Order, method: &str, parent: Option<Context>) -> Span {
-    purchase_under(order.base(), order, method, parent)
-}
-
-/// Like [`purchase`], for any strategy. Internal to Locklab.
+/// span. Internal to Locklab.
 #[doc(hidden)]
 #[must_use]
-pub fn purchase_under(
+pub fn request(
     strategy: StrategyKey,
     order: &Order,
     method: &str,
@@ -154,3 +148,7 @@ pub fn acquire(product: &Product) -> Span {
 pub fn release(product: &Product) -> Span {
     trace_span!(target: TARGET, "release", %product)
 }
+
+#[doc(hidden)]
+#[allow(deprecated, reason = "a re-export")]
+pub use crate::compat::purchase;

@@ -136,7 +136,7 @@ impl LockedPurchase<'_> {
         let Self { order, shop, .. } = *self;
         let product = &order.items[item].product;
         let started = Instant::now();
-        let waiter_guard = shop.metrics.presence.wait_under(self.strategy, product);
+        let waiter_guard = shop.metrics.presence.of(self.strategy).wait(product);
         let FifoWait { fifo_permit, acquisition } = match self.uses_fifo(group) {
             true => self.wait_in_fifo(item, until).await,
             false => FifoWait::default(),
@@ -270,7 +270,7 @@ impl LockedPurchase<'_> {
         note_grant(self.recorder, item, &lease, requested_ns);
         let owners = self.shop.recorder.lease_owners();
         let token = lease.token();
-        let owner_guard = owners.enter_under(self.strategy, &items[item].product, token, Some(id));
+        let owner_guard = owners.register(self.strategy, &items[item].product, token, Some(id));
         ItemLock { lease, fifo_permit, owner_guard, holding: None, priority: pacing::prioritize() }
     }
 }

@@ -16,7 +16,7 @@ use tokio::time::Instant;
 use crate::{
     metrics::definitions as def,
     product::{Item, Product},
-    strategy::{Family, StrategyId},
+    strategy::Family,
     strategy_key::{StrategyKey, StrategyMap},
 };
 use locklab_locks::metrics::{NOWHERE, Registry};
@@ -51,7 +51,7 @@ pub struct ContentionTracker {
 }
 
 /// The locks of one strategy.
-struct StrategyContention {
+pub(crate) struct StrategyContention {
     /// Only locks that are held or waited for: bounded by the purchases in flight.
     by_product: Mutex<HashMap<Product, ProductContention>>,
     waiters: Gauge,
@@ -79,12 +79,7 @@ struct ProductContention {
 
 impl ContentionTracker {
     /// Starts every series at 0. `of` names the registry for the series of each strategy.
-    #[must_use]
-    pub fn new<'a>(of: impl Fn(StrategyId) -> &'a Registry) -> Self {
-        Self::with_registries(|strategy| of(strategy.base()))
-    }
-
-    pub(super) fn with_registries<'a>(of: impl Fn(StrategyKey) -> &'a Registry) -> Self {
+    pub(crate) fn with_registries<'a>(of: impl Fn(StrategyKey) -> &'a Registry) -> Self {
         let contention = |id: StrategyKey| {
             let LockRegistries { holders: registry, waiters, .. } = LockRegistries::new(of(id), id);
             let lock = [("lock", id.row().name)];
@@ -101,82 +96,17 @@ impl ContentionTracker {
         Self { strategies: StrategyMap::from_fn(contention) }
     }
 
-    /// Counts a request as waiting for a lock, until the guard is dropped.
-    pub fn wait<'a>(&'a self, strategy: StrategyId, product: &'a Product) -> Waiting<'a> {
-        self.wait_under(strategy.into(), product)
+    pub(crate) fn of(&self, strategy: StrategyKey) -> &Arc<StrategyContention> {
+        &self.strategies[strategy]
     }
 
-    pub(super) fn wait_under<'a>(
-        &'a self,
-        strategy: StrategyKey,
-        product: &'a Product,
-    ) -> Waiting<'a> {
-        let contention = &self.strategies[strategy];
-        contention.waiters.increment(1);
-        let mut by_product = contention.by_product.lock();
-        let counts = by_product.entry(product.clone()).or_default();
-        counts.waiting += 1;
-        let grants_while_free = (counts.holders == 0).then_some(counts.grants);
-        Waiting { contention, product, grants_while_free, is_granted: false }
-    }
-
-    /// Records that a holder starts to release or hand over a lock.
-    pub fn free(&self, strategy: StrategyId, product: &Product) {
-        self.free_under(strategy.into(), product);
-    }
-
-    pub(super) fn free_under(&self, strategy: StrategyKey, product: &Product) {
-        if let Some(counts) = self.strategies[strategy].by_product.lock().get_mut(product)
-            && counts.waiting > 0
-        {
-            counts.released_at = Some(Instant::now());
-        }
-    }
-
-    /// Counts a request as inside the critical section of each item, until the guard is dropped.
-    pub fn enter<'a>(&'a self, strategy: StrategyId, items: &'a [Item]) -> Inside<'a> {
-        self.enter_under(strategy.into(), items)
-    }
-
-    pub(super) fn enter_under<'a>(
-        &'a self,
-        strategy: StrategyKey,
-        items: &'a [Item],
-    ) -> Inside<'a> {
-        let contention = &self.strategies[strategy];
-        let mut by_product = contention.by_product.lock();
-        for Item { product, .. } in items {
-            let counts = by_product.entry(product.clone()).or_default();
-            counts.in_critical_section += 1;
-            if counts.in_critical_section > 1 {
-                contention.overlaps.increment(1);
-            }
-            contention.peak_since_scrape.fetch_max(counts.in_critical_section, Ordering::Relaxed);
-            contention.in_critical_section.increment(1);
-        }
-        Inside { contention, items }
-    }
-
-    /// How many requests of a product wait for its lock on this instance, and how many are in its
-    /// critical section.
-    #[must_use]
-    pub fn at(&self, strategy: StrategyId, product: &Product) -> (u32, u32) {
-        self.at_under(strategy.into(), product)
-    }
-
-    /// The sum of [`Self::at`] over all strategies. Internal to Locklab.
+    /// How many requests of a product wait for its locks on this instance, and how many are in
+    /// their critical sections, under all strategies. Internal to Locklab.
     #[doc(hidden)]
     #[must_use]
     pub fn total(&self, product: &Product) -> (u32, u32) {
-        let counts = StrategyKey::all().map(|strategy| self.at_under(strategy, product));
+        let counts = self.strategies.values().map(|contention| contention.at(product));
         counts.fold((0, 0), |sum, (waiting, inside)| (sum.0 + waiting, sum.1 + inside))
-    }
-
-    pub(super) fn at_under(&self, strategy: StrategyKey, product: &Product) -> (u32, u32) {
-        let by_product = self.strategies[strategy].by_product.lock();
-        by_product
-            .get(product)
-            .map_or((0, 0), |counts| (counts.waiting, counts.in_critical_section))
     }
 
     /// The products with a request in flight on this instance.
@@ -202,6 +132,49 @@ impl ContentionTracker {
 }
 
 impl StrategyContention {
+    /// Counts a request as waiting for a lock, until the guard is dropped.
+    pub(crate) fn wait<'a>(self: &'a Arc<Self>, product: &'a Product) -> Waiting<'a> {
+        self.waiters.increment(1);
+        let mut by_product = self.by_product.lock();
+        let counts = by_product.entry(product.clone()).or_default();
+        counts.waiting += 1;
+        let grants_while_free = (counts.holders == 0).then_some(counts.grants);
+        Waiting { contention: self, product, grants_while_free, is_granted: false }
+    }
+
+    /// Records that a holder starts to release or hand over a lock.
+    pub(crate) fn free(&self, product: &Product) {
+        if let Some(counts) = self.by_product.lock().get_mut(product)
+            && counts.waiting > 0
+        {
+            counts.released_at = Some(Instant::now());
+        }
+    }
+
+    /// Counts a request as inside the critical section of each item, until the guard is dropped.
+    pub(crate) fn enter<'a>(&'a self, items: &'a [Item]) -> Inside<'a> {
+        let mut by_product = self.by_product.lock();
+        for Item { product, .. } in items {
+            let counts = by_product.entry(product.clone()).or_default();
+            counts.in_critical_section += 1;
+            if counts.in_critical_section > 1 {
+                self.overlaps.increment(1);
+            }
+            self.peak_since_scrape.fetch_max(counts.in_critical_section, Ordering::Relaxed);
+            self.in_critical_section.increment(1);
+        }
+        Inside { contention: self, items }
+    }
+
+    /// How many requests of a product wait for its lock on this instance, and how many are in its
+    /// critical section.
+    pub(crate) fn at(&self, product: &Product) -> (u32, u32) {
+        let by_product = self.by_product.lock();
+        by_product
+            .get(product)
+            .map_or((0, 0), |counts| (counts.waiting, counts.in_critical_section))
+    }
+
     /// Changes the counts of one lock, and removes its entry when it has no waiters or holders.
     fn update<T>(
         &self,
@@ -295,9 +268,8 @@ impl Drop for Inside<'_> {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::ContentionTracker as Presence;
+pub use crate::compat::Presence;
 
 #[cfg(test)]
 mod tests {
@@ -306,7 +278,7 @@ mod tests {
 
     fn presence() -> (Exporter, ContentionTracker) {
         let exporter = Exporter::default();
-        let presence = ContentionTracker::new(|_| exporter.registry());
+        let presence = ContentionTracker::with_registries(|_| exporter.registry());
         (exporter, presence)
     }
 
@@ -319,14 +291,14 @@ mod tests {
     #[test]
     fn short_overlaps_and_peaks_are_recorded() {
         let (recorder, presence) = presence();
-        let safe = StrategyId::default();
+        let safe = presence.of(StrategyKey::default());
         let [items, others] = ["default", "other"]
             .map(|product| [Item { product: product.parse().unwrap(), quantity: 1 }]);
-        let first = presence.enter(safe, &items);
-        let other_product = presence.enter(safe, &others);
+        let first = safe.enter(&items);
+        let other_product = safe.enter(&others);
         let overlaps = "locklab_critical_section_overlaps_total{lock=\"safe\"}";
         assert_eq!(value(&recorder, overlaps), "0", "another product's is another section");
-        drop([presence.enter(safe, &items), presence.enter(safe, &items)]);
+        drop([safe.enter(&items), safe.enter(&items)]);
         assert_eq!(value(&recorder, overlaps), "2");
         assert_eq!(value(&recorder, "locklab_critical_sections{lock=\"safe\"}"), "2");
         let peak = "locklab_critical_sections_peak{lock=\"safe\"}";
@@ -346,15 +318,15 @@ mod tests {
     async fn handoff_is_measured_only_with_waiters() {
         use tokio::time::{Duration, advance};
         let (recorder, presence) = presence();
-        let safe = StrategyId::default();
+        let safe = presence.of(StrategyKey::default());
         let product = Product::default();
         let count = "locklab_lock_handoff_seconds_count{lock=\"safe\"}";
-        presence.free(safe, &product);
-        presence.wait(safe, &product).granted();
+        safe.free(&product);
+        safe.wait(&product).granted();
         assert_eq!(value(&recorder, count), "0", "nobody waited");
-        let next = presence.wait(safe, &product);
-        let cancelled = presence.wait(safe, &product);
-        presence.free(safe, &product);
+        let next = safe.wait(&product);
+        let cancelled = safe.wait(&product);
+        safe.free(&product);
         advance(Duration::from_millis(250)).await;
         drop(cancelled);
         next.granted();
@@ -368,7 +340,7 @@ mod tests {
     fn waiter_meets_only_holders_during_its_wait() {
         let (_, presence) = presence();
         let product = Product::default();
-        let wait = || presence.wait(StrategyId::default(), &product);
+        let wait = || presence.of(StrategyKey::default()).wait(&product);
         let [first, second] = [wait(), wait()];
         assert!(!first.has_met_holder(), "another waiter is not a holder");
         let holding = first.hold();

@@ -157,7 +157,7 @@ impl<'a> LockedPurchase<'a> {
     /// and gives the store the fencing tokens of `held`.
     pub async fn enter(&mut self, held: &[ItemLock]) -> Result<Inside<'a>, Failure> {
         let Order { items, faults, .. } = self.order;
-        let inside = self.shop.metrics.presence.enter_under(self.strategy, items);
+        let inside = self.shop.metrics.presence.of(self.strategy).enter(items);
         faults.inject(Step::AfterAcquire).await.map_err(failed_at(Step::AfterAcquire))?;
         self.register_fencing_tokens(held).await?;
         Ok(inside)

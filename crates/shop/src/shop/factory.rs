@@ -168,12 +168,7 @@ impl Dependencies<'_> {
 
     /// The registry for the series of a strategy. A strategy without a server here gets one that
     /// discards everything.
-    #[must_use]
-    pub fn registry_of(&self, id: StrategyId) -> &Registry {
-        self.registry_for(id.into())
-    }
-
-    pub(super) fn registry_for(&self, strategy: StrategyKey) -> &Registry {
+    pub(crate) fn registry_for(&self, strategy: StrategyKey) -> &Registry {
         if self.backends.has(strategy.row()) { self.registry } else { &**NOWHERE }
     }
 
@@ -216,6 +211,5 @@ fn rows(database: &Result<Database, String>, read_mode: ReadMode) -> StrategyImp
     with_backend(database, |it| lock_free_impl(Rows::new(Arc::clone(&it.stock), read_mode)))
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::StrategyImpl as Method;
+pub use crate::compat::Method;

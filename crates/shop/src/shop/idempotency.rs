@@ -1,7 +1,7 @@
 //! Idempotent purchases: an order with an idempotency key takes effect once, however often it is
 //! retried.
 
-use futures_util::{FutureExt, future::BoxFuture};
+use futures_util::future::BoxFuture;
 use tokio::time::{self, Duration, Instant};
 
 use super::{Shop, wait_observer::WaitObserver};
@@ -41,22 +41,14 @@ impl Shop {
     /// An order that got no result because a backend failed may be retried. If the first order did
     /// sell, the second gets its result, and sells nothing.
     ///
+    /// Returns what [`Self::purchase_with_contention`] does. Internal to Locklab.
+    ///
     /// # Cancellation
     /// Dropping the future passes a lease that may be held to the release task, which releases it.
     /// A write that has been sent is not recalled. Requests with the same key see the order as in
     /// flight until its maximum duration has passed.
-    pub fn purchase_idempotent<'a>(
-        &'a self,
-        order: &'a mut Order,
-        name: IdempotencyKey,
-    ) -> BoxFuture<'a, Receipt> {
-        Box::pin(self.purchase_idempotent_under(order.base(), order, name).map(|(it, _)| it))
-    }
-
-    /// Like [`Self::purchase_idempotent`], for any strategy, with the result of
-    /// [`Self::purchase_with_contention`]. Internal to Locklab.
     #[doc(hidden)]
-    pub fn purchase_idempotent_under<'a>(
+    pub fn execute_idempotent<'a>(
         &'a self,
         strategy: StrategyKey,
         order: &'a mut Order,
@@ -74,7 +66,7 @@ impl Shop {
                 Ok((key, None)) => {
                     order.key = Some(key);
                     let observer = WaitObserver::new(strategy, order, &self.metrics);
-                    let receipt = self.execute(strategy, order, &observer).await;
+                    let receipt = self.sell(strategy, order, &observer).await;
                     is_contended = observer.is_contended();
                     receipt
                 }
@@ -139,7 +131,7 @@ async fn begin(
         product: product.clone(),
         generation,
         claim: OwnerToken::random(),
-        order: order.describe_under(strategy),
+        order: order.fingerprint(strategy),
         order_id: order.id.clone(),
         ttl,
     };
@@ -230,16 +222,4 @@ async fn end(
         receipt.repeat(stored, Some(key));
     }
     Ok(())
-}
-
-// Former names, kept for compatibility. Do not use them in new code.
-impl Shop {
-    #[doc(hidden)]
-    pub fn purchase_once<'a>(
-        &'a self,
-        order: &'a mut Order,
-        name: IdempotencyKey,
-    ) -> BoxFuture<'a, Receipt> {
-        self.purchase_idempotent(order, name)
-    }
 }

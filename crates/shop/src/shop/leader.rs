@@ -170,7 +170,7 @@ impl Shop {
         let product = &item.product;
         let stock = self.stock(order.base().row().store)?;
         let job = Order { id: OwnerToken::random(), ..order.clone() };
-        let mut recorder = self.recorder.begin(&job);
+        let mut recorder = self.recorder.start(job.base(), &job);
         recorder.learn(0, generation);
         let since_ns = recorder.now();
         note_grant(&mut recorder, 0, lease, since_ns);
@@ -211,6 +211,5 @@ impl Shop {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::LeaderEvent as Career;
+pub use crate::compat::Career;

@@ -3,8 +3,7 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use futures_util::future::BoxFuture;
-use futures_util::future::join_all;
+use futures_util::future::{BoxFuture, join_all};
 use serde::Serialize;
 use tokio::{
     sync::Mutex,
@@ -75,25 +74,16 @@ pub struct Unseen {
     pub reason: String,
 }
 
-/// Who holds the locks of some products.
-#[derive(Debug, Clone)]
-pub struct LockSnapshot {
+/// Who holds the locks of some products. Internal to Locklab.
+#[doc(hidden)]
+pub struct LockListing {
     /// When the lock services were queried.
     pub asked: Instant,
     /// How many products were queried.
     pub products: usize,
     /// The held locks, in the order of the products.
-    pub held: Vec<HeldLock>,
-    /// The locks whose state is unknown.
-    pub unseen: Vec<Unseen>,
-}
-
-/// Like [`LockSnapshot`], for any strategy. Internal to Locklab.
-#[doc(hidden)]
-pub struct LockListing {
-    pub asked: Instant,
-    pub products: usize,
     pub held: Vec<ListedLock>,
+    /// The locks whose state is unknown.
     pub unseen: Vec<LookupFailure>,
 }
 
@@ -125,22 +115,7 @@ impl LookupFailure {
     }
 }
 
-impl LockListing {
-    fn with_bases(&self) -> LockSnapshot {
-        let unseen = |it: &LookupFailure| Unseen {
-            strategies: bases(&it.strategies),
-            reason: it.reason.clone(),
-        };
-        LockSnapshot {
-            asked: self.asked,
-            products: self.products,
-            held: self.held.iter().map(|it| it.lock.clone()).collect(),
-            unseen: self.unseen.iter().map(unseen).collect(),
-        }
-    }
-}
-
-fn bases(strategies: &[StrategyKey]) -> Vec<StrategyId> {
+pub(crate) fn bases(strategies: &[StrategyKey]) -> Vec<StrategyId> {
     StrategyId::all().filter(|id| strategies.iter().any(|it| it.base() == *id)).collect()
 }
 
@@ -161,15 +136,10 @@ pub(super) type SnapshotCache = Mutex<Option<Arc<LockListing>>>;
 
 impl Shop {
     /// The lock holders of the products recently requested at this server. The snapshot is never
-    /// older than this call.
+    /// older than this call. Internal to Locklab.
     ///
     /// # Cancellation
     /// Safe: the next waiting caller repeats the query.
-    pub fn latest_locks<'a>(&'a self) -> BoxFuture<'a, Arc<LockSnapshot>> {
-        Box::pin(async { Arc::new(self.list_locks().await.with_bases()) })
-    }
-
-    /// Like [`Self::latest_locks`], for any strategy. Internal to Locklab.
     #[doc(hidden)]
     pub fn list_locks(&self) -> BoxFuture<'_, Arc<LockListing>> {
         Box::pin(async move {
@@ -182,7 +152,7 @@ impl Shop {
             // request ends.
             let mut now = self.metrics.presence.products();
             now.extend(self.buyer_locks.all().into_iter().flat_map(|buyer| buyer.products));
-            let recent = self.recent_products.all().into_iter().map(|it| it.product);
+            let recent = self.recent_products.list().into_iter().map(|it| it.product);
             let recent = recent.filter(|product| !now.contains(product));
             let snapshot =
                 Arc::new(self.snapshot(now.iter().cloned().chain(recent).collect()).await);
@@ -191,15 +161,10 @@ impl Shop {
     }
 
     /// Returns the holders of a product's locks. Calls are serialized, because lock services may
-    /// need a connection for this that purchases need as well.
+    /// need a connection for this that purchases need as well. Internal to Locklab.
     ///
     /// # Cancellation
     /// Safe: nothing is changed.
-    pub fn locks_of<'a>(&'a self, product: &'a Product) -> BoxFuture<'a, LockSnapshot> {
-        Box::pin(async { self.list_locks_of(product).await.with_bases() })
-    }
-
-    /// Like [`Self::locks_of`], for any strategy. Internal to Locklab.
     #[doc(hidden)]
     pub fn list_locks_of<'a>(&'a self, product: &'a Product) -> BoxFuture<'a, LockListing> {
         Box::pin(async move {
@@ -296,7 +261,7 @@ impl LockGroup<'_> {
     ) -> (Vec<ListedLock>, Vec<LookupFailure>) {
         let mut errors = QueryErrors::new();
         let found = self.query_holders(products, &mut errors).await;
-        let owners = shop.recorder.lease_owners().with_strategies();
+        let owners = shop.recorder.lease_owners().list();
         let mut held: Vec<ListedLock> = found
             .into_iter()
             .map(|(product, holder)| self.held(shop, product, holder, &owners))
@@ -405,7 +370,7 @@ impl LockGroup<'_> {
             None => HolderKind::Foreign,
         };
         let waiting =
-            self.strategies.iter().map(|id| shop.metrics.presence.at_under(*id, product).0).sum();
+            self.strategies.iter().map(|id| shop.metrics.presence.of(*id).at(product).0).sum();
         let strategies = self.listed(strategy);
         let lock = HeldLock {
             product: product.clone(),
@@ -420,6 +385,6 @@ impl LockGroup<'_> {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::LockSnapshot as Locks;
+#[allow(deprecated, reason = "a re-export")]
+pub use crate::compat::{LockSnapshot, LockSnapshot as Locks};

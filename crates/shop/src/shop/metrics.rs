@@ -180,12 +180,10 @@ pub struct ShopMetrics {
 
 impl ShopMetrics {
     /// Starts every series at 0. `of` names the registry for the series of each strategy.
+    /// Internal to Locklab.
+    #[doc(hidden)]
     #[must_use]
-    pub fn new<'a>(registry: &Registry, of: impl Fn(StrategyId) -> &'a Registry) -> Self {
-        Self::with_registries(registry, |strategy| of(strategy.base()))
-    }
-
-    pub(super) fn with_registries<'a>(
+    pub fn with_registries<'a>(
         registry: &Registry,
         of: impl Fn(StrategyKey) -> &'a Registry,
     ) -> Self {

@@ -11,29 +11,19 @@ use parking_lot::Mutex;
 use tokio::time::{self, Instant};
 
 use super::Shop;
-use crate::{product::Product, stock::KEEP_MIN, strategy::StrategyId, strategy_key::StrategyKey};
+use crate::{product::Product, stock::KEEP_MIN, strategy_key::StrategyKey};
 use locklab_locks::lock::holders::NAMES_MAX;
 
 /// The number of expiry refreshes per expiry period.
 const REFRESHES_PER_EXPIRY: u32 = 8;
 
-/// A product that was recently requested or put on sale.
-#[derive(Debug, Clone)]
-#[allow(clippy::disallowed_fields, reason = "the derives read every field")]
-pub struct RecentProduct {
-    /// The name of the product.
-    pub product: Product,
-    /// When it was last wanted or put on sale.
-    pub at: Instant,
-    /// The strategy of the last purchase. `None`: the product was only put on sale.
-    pub strategy: Option<StrategyId>,
-}
-
-/// Like [`RecentProduct`], for any strategy. Internal to Locklab.
+/// A product that was recently requested or put on sale. Internal to Locklab.
 #[doc(hidden)]
 pub struct ListedProduct {
     pub product: Product,
+    /// When it was last requested or put on sale.
     pub at: Instant,
+    /// The strategy of the last purchase. `None`: the product was only put on sale.
     pub strategy: Option<StrategyKey>,
 }
 
@@ -51,11 +41,7 @@ pub struct RecentProducts(Mutex<HashMap<Product, Entry>>);
 
 impl RecentProducts {
     /// Records that a product was requested under this strategy or, with `None`, put on sale.
-    pub fn note(&self, product: &Product, strategy: Option<StrategyId>) {
-        self.note_under(strategy.map(Into::into), product);
-    }
-
-    pub(super) fn note_under(&self, strategy: Option<StrategyKey>, product: &Product) {
+    pub(crate) fn touch(&self, product: &Product, strategy: Option<StrategyKey>) {
         let at = Instant::now();
         let needs_refresh = strategy.is_some();
         let mut latest = self.0.lock();
@@ -70,17 +56,7 @@ impl RecentProducts {
 
     /// The recent products, newest first. There are [`NAMES_MAX`] at most, because a lock service
     /// takes no more per query.
-    #[must_use]
-    pub fn all(&self) -> Vec<RecentProduct> {
-        let with_base = |ListedProduct { product, at, strategy }| RecentProduct {
-            product,
-            at,
-            strategy: strategy.map(StrategyKey::base),
-        };
-        self.list().into_iter().map(with_base).collect()
-    }
-
-    fn list(&self) -> Vec<ListedProduct> {
+    pub(crate) fn list(&self) -> Vec<ListedProduct> {
         let to_recent = |(product, &Entry { at, strategy, .. }): (&Product, &Entry)| {
             ListedProduct { product: product.clone(), at, strategy }
         };
@@ -109,12 +85,7 @@ impl RecentProducts {
 
 impl Shop {
     /// The products most recently requested or reset on this instance, newest first.
-    #[must_use]
-    pub fn latest(&self) -> Vec<RecentProduct> {
-        self.recent_products.all()
-    }
-
-    /// Like [`Self::latest`], for any strategy. Internal to Locklab.
+    /// Internal to Locklab.
     #[doc(hidden)]
     #[must_use]
     pub fn list_products(&self) -> Vec<ListedProduct> {
@@ -151,18 +122,9 @@ impl Shop {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::RecentProduct as Lately;
-#[doc(hidden)]
-pub use self::RecentProducts as Latest;
-
-impl Shop {
-    #[doc(hidden)]
-    pub async fn keep_wanted(&self) {
-        self.refresh_expiry_loop().await;
-    }
-}
+#[allow(deprecated, reason = "a re-export")]
+pub use crate::compat::{Latest, RecentProduct, RecentProduct as Lately};
 
 #[cfg(test)]
 mod tests {
@@ -174,11 +136,11 @@ mod tests {
     async fn oldest_products_are_evicted() {
         let latest = RecentProducts::default();
         for number in 0..=NAMES_MAX {
-            latest.note(&format!("p{number}").parse().unwrap(), Some(StrategyId::Safe));
+            latest.touch(&format!("p{number}").parse().unwrap(), Some(StrategyKey::default()));
             advance(Duration::from_millis(1)).await;
-            latest.note(&Product::default(), None);
+            latest.touch(&Product::default(), None);
         }
-        let all = latest.all();
+        let all = latest.list();
         assert_eq!((all.len(), &all[0].product), (NAMES_MAX, &Product::default()));
         assert_eq!(latest.take_pending().len(), NAMES_MAX + 1, "stores keep all that were wanted");
         assert_eq!(latest.0.lock().len(), NAMES_MAX);

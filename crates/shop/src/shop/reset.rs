@@ -72,13 +72,18 @@ impl Shop {
         Arc::clone(self.resets.of(product)).lock_owned().await
     }
 
-    /// Waits for a turn, and then does what [`Self::reset_for`] does.
+    /// Resets a product's stock to `units`, and revokes all leases on it: in the store of
+    /// `strategy`, or in every configured store if there is no `strategy`. Resets of one product
+    /// are serialized on this instance, but not across instances. Each store resets stock and
+    /// ledger atomically, so it ends with the units of one reset and no earlier sales. Between two
+    /// such resets, a request may lose its lock to another one; the second reset clears what both
+    /// have sold.
     ///
     /// # Cancellation
     /// Dropping the future may leave the product closed, until a reset succeeds.
     ///
     /// # Errors
-    /// Those of [`Self::reset_for`].
+    /// A store failed, or the lock service of `strategy`.
     pub fn reset<'a>(
         &'a self,
         product: &'a Product,
@@ -87,34 +92,12 @@ impl Shop {
     ) -> BoxFuture<'a, Result<(), ResetError>> {
         Box::pin(async move {
             let turn = self.reset_turn(product).await;
-            self.reset_for(&turn, product, units, strategy, None).await
+            self.reset_under(strategy.map(Into::into), &turn, product, units, None).await
         })
     }
 
-    /// Resets a product's stock to `units`, and revokes all leases on it: in the store of
-    /// `strategy`, or in every configured store if there is no `strategy`. Resets of one product
-    /// are serialized on this instance, but not across instances. Each store resets stock and
-    /// ledger atomically, so it ends with the units of one reset and no earlier sales. Between two
-    /// such resets, a request may lose its lock to another one; the second reset clears what both
-    /// have sold. With `keep`, Redis expires the product after that long without a purchase.
-    ///
-    /// # Cancellation
-    /// Dropping the future may leave the product closed, until a reset succeeds.
-    ///
-    /// # Errors
-    /// A store failed, or the lock service of `strategy`.
-    pub async fn reset_for(
-        &self,
-        turn: &ResetTurn,
-        product: &Product,
-        units: u64,
-        strategy: Option<StrategyId>,
-        keep: Option<Duration>,
-    ) -> Result<(), ResetError> {
-        self.reset_under(strategy.map(Into::into), turn, product, units, keep).await
-    }
-
-    /// Like [`Self::reset_for`], for any strategy. Internal to Locklab.
+    /// Like [`Self::reset`], for any strategy, and for a caller that has its turn. With `keep`,
+    /// Redis expires the product after that long without a purchase. Internal to Locklab.
     #[doc(hidden)]
     pub async fn reset_under(
         &self,
@@ -141,7 +124,7 @@ impl Shop {
             };
             let strategies = || StrategyKey::all().filter(move |id| id.row().store == store);
             let is_scoped =
-                |id| lock_scope::needs_lineage(id) && self.lock_manager_under(id).is_some();
+                |id| lock_scope::needs_lineage(id) && self.lock_manager_of(id).is_some();
             let lineage = if strategies().any(is_scoped) {
                 lock_scope::lineage(&self.redis, product).await?
             } else {
@@ -205,7 +188,7 @@ impl Shop {
                 warn_if_still_held(id, &**lock, product, &owner).await;
             }
         }
-        self.recent_products.note(product, None);
+        self.recent_products.touch(product, None);
         self.metrics.reset();
         match evict_error {
             Some(error) => Err(ResetError::Lock(error)),

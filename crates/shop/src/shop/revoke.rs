@@ -27,7 +27,7 @@ impl Shop {
         order_id: &'a str,
     ) -> BoxFuture<'a, Result<Option<ReleaseOutcome>, BackendError>> {
         Box::pin(async move {
-            let mut owners = self.recorder.lease_owners().with_strategies().into_iter();
+            let mut owners = self.recorder.lease_owners().list().into_iter();
             let found = owners.find_map(|(strategy, owner)| {
                 let id = owner.order_id.clone().filter(|id| id.as_str() == order_id)?;
                 (owner.product == *product).then_some((strategy, id, owner))
@@ -46,7 +46,7 @@ impl Shop {
                 extensions: 0,
                 faults: Faults::default(),
             };
-            let mut recorder = self.recorder.join_under(strategy, &order_id, None, [product]);
+            let mut recorder = self.recorder.attach(strategy, &order_id, None, [product]);
             let since_ns = recorder.now();
             let release = manager.lock().release(&claim).await?;
             if release == ReleaseOutcome::Released {

@@ -40,7 +40,7 @@ impl<'a> WaitObserver<'a> {
 
     /// Counts the purchase as a waiter for each of its products, until the guards are dropped.
     pub(crate) fn wait(&self) -> Vec<Waiting<'a>> {
-        let wait = |item: &'a _| self.metrics.presence.wait_under(self.strategy, item);
+        let wait = |item: &'a _| self.metrics.presence.of(self.strategy).wait(item);
         self.order.items.iter().map(|item| wait(&item.product)).collect()
     }
 
@@ -92,14 +92,14 @@ impl<'a> WaitObserver<'a> {
 
     /// Counts the purchase as inside the critical section of its rows.
     pub(crate) fn enter(&self) -> Inside<'a> {
-        self.metrics.presence.enter_under(self.strategy, &self.order.items)
+        self.metrics.presence.of(self.strategy).enter(&self.order.items)
     }
 
     /// Records that the purchase leaves that section, and starts to release its rows.
     pub(crate) fn leave(&self, inside: Inside<'_>) {
         drop(inside);
         for item in &self.order.items {
-            self.metrics.presence.free_under(self.strategy, &item.product);
+            self.metrics.presence.of(self.strategy).free(&item.product);
         }
     }
 }

@@ -181,15 +181,8 @@ pub trait IdempotencyStore: Send + Sync {
     async fn abandon(&self, key: &IdempotencyRecord) -> Result<(), BackendError>;
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::IdempotencyRecord as Key;
-#[doc(hidden)]
-pub use self::IdempotencyState as Begun;
-#[doc(hidden)]
-pub use self::IdempotencyStore as Answers;
-#[doc(hidden)]
-pub use self::StoredResult as Answer;
+pub use crate::compat::{Answer, Answers, Begun, Key};
 
 #[cfg(test)]
 mod tests {

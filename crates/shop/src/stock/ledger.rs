@@ -187,11 +187,8 @@ impl Tally {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::ItemResult as Line;
-#[doc(hidden)]
-pub use self::StockSnapshot as Seen;
+pub use crate::compat::{Line, Seen};
 
 #[cfg(test)]
 mod tests {

@@ -432,9 +432,8 @@ impl Stock for SqlStock {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::ReadMode as Reading;
+pub use crate::compat::Reading;
 
 #[cfg(test)]
 mod tests {

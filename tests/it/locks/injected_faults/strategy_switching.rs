@@ -71,8 +71,8 @@ async fn a_stale_write_is_rejected_whichever_strategy_sold_meanwhile() {
             // The consumer of a queue holds the lock of `fenced`.
             let manager = other
                 .shop()
-                .lock_manager_under(stale.key())
-                .or(other.shop().lock_manager(StrategyId::Fenced));
+                .lock_manager_of(stale.key())
+                .or(other.shop().lock_manager_of(StrategyId::Fenced.into()));
             manager.unwrap().lock().clear(&product).await.unwrap();
             sell(&other, next.key(), &product, &context).await;
             let late = resume(&pausing, purchase).await;

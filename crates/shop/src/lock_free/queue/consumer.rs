@@ -190,7 +190,7 @@ impl Consumers {
         cancel_token: &CancellationToken,
     ) -> Result<(), BackendError> {
         let owners = self.recorder.lease_owners();
-        let owner_guard = owners.enter(StrategyId::Queue, product, lease.token(), None);
+        let owner_guard = owners.register(StrategyId::Queue.into(), product, lease.token(), None);
         self.metrics.elections.increment(1);
         // Before the limit of renewals: a lease is better released than lost.
         let until = Instant::now() + ttl * (HOLD_TTLS_MAX / 2);
@@ -223,7 +223,8 @@ impl Consumers {
         let faults = self.tickets.faults(ticket).await?;
         let order_id = &ticket.key.order_id;
         let run_id = ticket.run_id.clone();
-        let mut recorder = self.recorder.join(order_id, run_id, StrategyId::Queue, [product]);
+        let mut recorder =
+            self.recorder.attach(StrategyId::Queue.into(), order_id, run_id, [product]);
         recorder.learn(0, &ticket.key.generation);
         let since_ns = recorder.now();
         note_grant(&mut recorder, 0, lease, since_ns);
@@ -300,8 +301,10 @@ impl Consumers {
             quantity: *quantity,
             fencing_token,
         };
-        let written =
-            self.stock.write_as(StrategyId::Queue, &key.order_id, &[sale], Some(key)).await;
+        let written = self
+            .stock
+            .write_under(StrategyId::Queue.into(), &key.order_id, &[sale], Some(key))
+            .await;
         let served = match faults.reply(Step::Write, written)? {
             WriteOutcome::Sold(sales) => {
                 for sale in &sales {
