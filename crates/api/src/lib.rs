@@ -3,6 +3,17 @@
 //! This is the part of the server that runs under load, so `make run` optimizes it, unlike the
 //! pages in `locklab-server`.
 //!
+//! # Overview
+//!
+//! 1. [`listener::serve`] accepts connections, and passes each request to a [`service::Service`].
+//! 2. The service applies the [`middleware`], and calls a router that includes [`routes()`].
+//!    `locklab-server` builds that router, and adds its pages through [`service::Frontend`].
+//! 3. A handler, such as [`purchase::purchase`], reads [`Fields`](request::params::Fields) by the
+//!    table in [`request::param_table`]. It then calls the [`Shop`](locklab_shop::shop::Shop),
+//!    within the [`limits`]. All handlers share both through [`ApiState`].
+//! 4. The handler replies with [`Json`](response::json::Json), or with a
+//!    [`Problem`](response::problem::Problem).
+//!
 //! Internal to Locklab: any version may change or remove these items.
 
 pub mod history;

@@ -1,5 +1,21 @@
 //! Sells units of a product under any strategy, and audits the recorded history for overselling.
 //!
+//! # Overview
+//!
+//! A [`Shop`](shop::Shop) executes an [`Order`](order::Order), and returns a
+//! [`Receipt`](order::receipt::Receipt) with its [`Outcome`](outcome::Outcome). Start at
+//! [`Shop::purchase`](shop::Shop::purchase).
+//!
+//! - A [`Strategy`](strategy::Strategy) describes one value of `lock=`. The shop builds each from
+//!   the connected [`Backends`](backends::Backends), and [`registry`] adds more.
+//! - Under a lock, the shop acquires a lease from a [`LockManager`](locklab_locks::LockManager),
+//!   then reads, works, writes and releases. A [`LockFreeStrategy`](lock_free::LockFreeStrategy)
+//!   runs the whole purchase itself.
+//! - Both write to a [`Stock`](stock::Stock) in Redis or SQL, which adds the sale to the product's
+//!   ledger in the same atomic step.
+//! - The [`Recorder`](history::recorder::Recorder) appends each step to the product's [`history`].
+//!   The [`audit`] finds an oversell in the ledger, and overlapping holders in the history.
+//!
 //! Large futures that other packages await are boxed. Otherwise, each of those packages would
 //! compile their bodies again.
 
