@@ -89,7 +89,7 @@ pub async fn reset(
     let shop = Arc::clone(&app.shop);
     let reset_product = product.clone();
     let reset =
-        async move { shop.reset_under(strategy, &permit, &reset_product, stock, keep).await };
+        async move { shop.reset_product(strategy, &permit, &reset_product, stock, keep).await };
     let reset = app.purchases.spawn(reset).await;
     let reset = reset.map_err(|error| Problem::internal(format!("reset failed: {error}")))?;
     reset.map_err(|error| match error {

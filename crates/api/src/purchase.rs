@@ -267,7 +267,7 @@ impl PurchaseRequest {
             let Self { strategy, ref mut order, .. } = self;
             let (receipt, contended) = match self.idempotency_key.take() {
                 Some(key) => app.shop.execute_idempotent(strategy, order, key).await,
-                None => app.shop.purchase_with_contention(strategy, order).await,
+                None => app.shop.execute(strategy, order).await,
             };
             app.log.record(strategy, order, &receipt);
             span::end(&receipt);

@@ -144,7 +144,7 @@ impl Harness {
         let shop = self.lab.shop();
         let keep = Duration::from_secs(86_400);
         let permit = shop.reset_turn(product).await;
-        Ok(shop.reset_under(Some(lock), &permit, product, units, Some(keep)).await?)
+        Ok(shop.reset_product(Some(lock), &permit, product, units, Some(keep)).await?)
     }
 
     /// Waits for `future`. `None` if the user stops the scenario before.

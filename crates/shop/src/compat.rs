@@ -218,7 +218,7 @@ impl Shop {
         strategy: Option<StrategyId>,
         keep: Option<Duration>,
     ) -> Result<(), ResetError> {
-        self.reset_under(strategy.map(Into::into), turn, product, units, keep).await
+        self.reset_product(strategy.map(Into::into), turn, product, units, keep).await
     }
 
     pub async fn reset_in_turn(

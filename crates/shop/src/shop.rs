@@ -193,7 +193,7 @@ impl Shop {
     /// held or waited behind another: `None` if no purchase waits under this strategy, and for a
     /// replay. Internal to Locklab.
     #[doc(hidden)]
-    pub fn purchase_with_contention<'a>(
+    pub fn execute<'a>(
         &'a self,
         strategy: StrategyKey,
         order: &'a Order,

@@ -130,7 +130,7 @@ async fn a_purchase_dropped_during_a_renewal_leaves_no_lock() {
         // The first command with the key takes the lock, and the second renews it.
         proxy.hold_after(1, "lock:default");
         tokio::select! {
-            receipt = shop.purchase_with_contention(harness.strategy, &order) => panic!("it works for longer: {receipt:?}"),
+            receipt = shop.execute(harness.strategy, &order) => panic!("it works for longer: {receipt:?}"),
             () = proxy.held() => {}
         }
         assert_eq!(harness.orphans("dropped"), 1);
@@ -171,7 +171,7 @@ async fn a_dropped_purchase_leaves_no_lock() {
             let dropped = harness.at_every_await(async |product, polls| {
                 shop.reset(&product, 1, Some(harness.strategy.base())).await.unwrap();
                 let order = Order { delay: Duration::from_millis(5), ..harness.order(&product) };
-                drop_after(polls, shop.purchase_with_contention(harness.strategy, &order)).await
+                drop_after(polls, shop.execute(harness.strategy, &order)).await
             });
             products = dropped.await;
             if harness.orphans("write_unknown") >= 1 {
@@ -183,8 +183,7 @@ async fn a_dropped_purchase_leaves_no_lock() {
         harness.flush().await;
         let mut leaked = 0;
         for product in products {
-            let (next, _) =
-                shop.purchase_with_contention(harness.strategy, &harness.order(&product)).await;
+            let (next, _) = shop.execute(harness.strategy, &harness.order(&product)).await;
             leaked += usize::from(next.outcome == Outcome::Busy);
         }
         assert_cancel_safe(&harness, leaked - writing);
@@ -207,10 +206,7 @@ async fn a_dropped_purchase_with_a_mistake_leaves_no_lock() {
                 let faults = Faults::with_mistake(Vec::new(), Some(mistake), Arc::clone(&metrics));
                 drop_after(
                     polls,
-                    shop.purchase_with_contention(
-                        harness.strategy,
-                        &Order { faults, ..harness.order(&product) },
-                    ),
+                    shop.execute(harness.strategy, &Order { faults, ..harness.order(&product) }),
                 )
                 .await
             })

@@ -68,8 +68,7 @@ pub async fn sell(
     context: &str,
 ) {
     let strategy = strategy.into();
-    let (receipt, _) =
-        lab.shop().purchase_with_contention(strategy, &order(strategy, product)).await;
+    let (receipt, _) = lab.shop().execute(strategy, &order(strategy, product)).await;
     assert_eq!(receipt.outcome, Outcome::Sold, "{strategy:?} {context}: {receipt:?}");
 }
 
@@ -86,8 +85,7 @@ pub async fn paused(
     let faults = faults.iter().map(|fault| fault.parse().unwrap()).collect();
     let faults = Faults::new(faults, Arc::clone(lab.faults()));
     let order = Order { faults, ..order(strategy, product) };
-    let purchase =
-        tokio::spawn(async move { shop.purchase_with_contention(strategy, &order).await.0 });
+    let purchase = tokio::spawn(async move { shop.execute(strategy, &order).await.0 });
     until("the purchase is paused", async || pauses.has_changed().unwrap()).await;
     purchase
 }

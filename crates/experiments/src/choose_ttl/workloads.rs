@@ -107,7 +107,7 @@ async fn buy(
 async fn buy_when_free(shop: &Shop, lock: StrategyKey, order: &Order, delay: Duration) -> Receipt {
     loop {
         let order = Order { id: OwnerToken::random(), delay, ..order.clone() };
-        let (receipt, _) = shop.purchase_with_contention(lock, &order).await;
+        let (receipt, _) = shop.execute(lock, &order).await;
         if receipt.outcome != Outcome::Busy {
             return receipt;
         }

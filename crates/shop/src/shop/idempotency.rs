@@ -41,7 +41,7 @@ impl Shop {
     /// An order that got no result because a backend failed may be retried. If the first order did
     /// sell, the second gets its result, and sells nothing.
     ///
-    /// Returns what [`Self::purchase_with_contention`] does. Internal to Locklab.
+    /// Returns what [`Self::execute`] does. Internal to Locklab.
     ///
     /// # Cancellation
     /// Dropping the future passes a lease that may be held to the release task, which releases it.
@@ -58,7 +58,7 @@ impl Shop {
             let started = Instant::now();
             let stock = match self.stock(order.store()) {
                 Ok(stock) => stock,
-                Err(_) => return self.purchase_with_contention(strategy, order).await,
+                Err(_) => return self.execute(strategy, order).await,
             };
             let ttl = ANSWER_TTL.min(self.keep);
             let mut is_contended = false;

@@ -92,14 +92,14 @@ impl Shop {
     ) -> BoxFuture<'a, Result<(), ResetError>> {
         Box::pin(async move {
             let turn = self.reset_turn(product).await;
-            self.reset_under(strategy.map(Into::into), &turn, product, units, None).await
+            self.reset_product(strategy.map(Into::into), &turn, product, units, None).await
         })
     }
 
     /// Like [`Self::reset`], for any strategy, and for a caller that has its turn. With `keep`,
     /// Redis expires the product after that long without a purchase. Internal to Locklab.
     #[doc(hidden)]
-    pub async fn reset_under(
+    pub async fn reset_product(
         &self,
         strategy: Option<StrategyKey>,
         _: &ResetTurn,

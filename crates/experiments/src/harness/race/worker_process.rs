@@ -171,7 +171,7 @@ pub async fn buy(
     loop {
         order.faults = Faults::with_mistake(faults.clone(), mistake, Arc::clone(metrics));
         let began_ns = clock::now_ns();
-        let (receipt, is_contended) = shop.purchase_with_contention(strategy, &order).await;
+        let (receipt, is_contended) = shop.execute(strategy, &order).await;
         purchases.entries.push(RunEntry::new(buyer, &order, &receipt, began_ns, clock::now_ns()));
         purchases.contended += usize::from(is_contended == Some(true));
         if Instant::now() >= deadline || receipt.outcome == Outcome::SoldOut {
