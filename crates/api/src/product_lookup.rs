@@ -102,7 +102,7 @@ pub async fn find_store(
     store_strategy: Option<StrategyKey>,
 ) -> Result<Store, Problem> {
     require_store(app, store_strategy)?;
-    Ok(app.shop.where_sold(product, store_strategy.map(StrategyKey::base)).await?)
+    Ok(app.shop.where_sold(product, store_strategy.map(StrategyKey::stand_in)).await?)
 }
 
 /// Rejects a strategy whose store is not configured. The error is permanent, so it has no

@@ -241,7 +241,7 @@ impl PurchaseRequest {
             items,
             key: None,
             run_id: header(headers, RUN_ID, RUN_ID_VALID)?,
-            strategy: strategy.base(),
+            strategy: strategy.stand_in(),
             elsewhere: None,
             delay: fields.take_or_default(&DELAY)?.0,
             ttl: ttl(fields, app, strategy)?,

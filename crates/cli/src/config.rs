@@ -96,7 +96,7 @@ pub struct Config {
     #[arg(skip)]
     pub holds_format: HoldsFormat,
 
-    /// The strategies that `--lock` names. The flags of a scenario hold only their bases.
+    /// The strategies that `--lock` names. The flags of a scenario hold only their stand-ins.
     #[arg(skip)]
     pub(crate) named_strategies: Vec<StrategyKey>,
 

@@ -1,8 +1,8 @@
 //! `--lock`: the strategies that a scenario runs.
 //!
-//! The released field `lock` of a scenario can hold only the base of an added strategy. So its own
-//! parser rejects added names. Code that accepts them with [`with_added_strategies`] must also call
-//! `Config::read_strategies`, or the scenario would run the base.
+//! The released field `lock` of a scenario can hold only the stand-in of an added strategy. So its
+//! own parser rejects added names. Code that accepts them with [`with_added_strategies`] must also
+//! call `Config::read_strategies`, or the scenario would run the stand-in.
 
 use clap::{
     ArgMatches, Command,
@@ -69,7 +69,7 @@ impl StrategyFilter {
         ValueParser::new(names.try_map(move |name| {
             let strategy =
                 strategies.iter().find(|it| it.row().name == name && !is_renewed(it.row()));
-            strategy.map(|it| it.base()).ok_or(RENEWAL_RULE)
+            strategy.map(|it| it.stand_in()).ok_or(RENEWAL_RULE)
         }))
     }
 }

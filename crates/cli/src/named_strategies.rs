@@ -1,4 +1,4 @@
-//! Carries the strategies of `--lock` in the configuration, beside the flags that hold their bases.
+//! Carries the strategies of `--lock` in the configuration, since the flags hold only stand-ins.
 
 use clap::ArgMatches;
 
@@ -17,7 +17,8 @@ impl Config {
     #[must_use]
     pub fn strategies(&self, lock: &[StrategyId]) -> Vec<StrategyKey> {
         // A program may have set the field itself.
-        let is_parsed = self.named_strategies.iter().map(|it| it.base()).eq(lock.iter().copied());
+        let is_parsed =
+            self.named_strategies.iter().map(|it| it.stand_in()).eq(lock.iter().copied());
         match is_parsed {
             true => each_once(&self.named_strategies),
             false => each_once(lock).into_iter().map(Into::into).collect(),

@@ -249,7 +249,7 @@ fn plan(args: &DeadlockArgs, lock: StrategyKey, products: &[Product], buyer: u32
     }
     let ttl = args.ttl;
     let retry = holder_process::fixed_retry(BASE, WAIT.0 * args.ttl + WAIT.1);
-    let order = Order::of(lock.base(), products[index].clone());
+    let order = Order::of(lock.stand_in(), products[index].clone());
     let mut plan =
         Plan::new(buyer, lock, Order { items, delay: WORK, ttl, patience: retry, ..order });
     let step = holder_process::first_supported_step(

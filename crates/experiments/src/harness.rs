@@ -129,7 +129,7 @@ impl Harness {
         let product = product(scenario, lock)?;
         self.reset_stock(&product, units, lock).await?;
         if let Some(progress_handle) = &self.progress_handle {
-            progress_handle.lock().on_sale = Some((lock.base(), product.clone()));
+            progress_handle.lock().on_sale = Some((lock.stand_in(), product.clone()));
         }
         Ok(product)
     }

@@ -104,7 +104,7 @@ async fn begin(
     let max_retries = u32::MAX;
     let wait = CAMPAIGN_TIMEOUT;
     let retry = RetryOptions { policy, max_retries, wait, ..RetryOptions::default() };
-    let order = Order::of(lock.base(), product.clone());
+    let order = Order::of(lock.stand_in(), product.clone());
     let order = Order { ttl: args.ttl, delay: args.work, patience: retry, ..order };
     let plan = Plan { leads: true, ..Plan::new(0, lock, order) };
     Ok((product, Election::start(harness, plan, args.candidates).await?))

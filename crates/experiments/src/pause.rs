@@ -114,7 +114,8 @@ pub async fn stop(
     // The other buyer's work is long enough to be seen in the picture, and shorter than its lease.
     let delay = ttl / 4;
     let retry = holder_process::fixed_retry(BASE, ttl + SLACK);
-    let other = Order { delay, ttl, patience: retry, ..Order::of(lock.base(), product.clone()) };
+    let other =
+        Order { delay, ttl, patience: retry, ..Order::of(lock.stand_in(), product.clone()) };
     let other = holder_process::buy(harness, Plan::new(1, lock, other)).await;
     let resumed_ns = stale.resume().await?;
     let other = other?;
@@ -145,7 +146,7 @@ async fn stopped(
         .unwrap_or(Step::Write);
     for _ in 0..STOPS_MAX {
         let product = harness.create_product("pause", lock, 1).await?;
-        let plan = Plan::new(0, lock, Order { ttl, ..Order::of(lock.base(), product.clone()) });
+        let plan = Plan::new(0, lock, Order { ttl, ..Order::of(lock.stand_in(), product.clone()) });
         let mut stale = Holder::start(harness, plan, step, PAUSE_DURATION).await?;
         let stopped_ns = stale.signal(Signal::SIGSTOP)?;
         if stopped_ns < stale.began_ns + PAUSE_DURATION.as_nanos() as u64 {

@@ -114,7 +114,7 @@ pub fn numbers(tally: &Tally, ok: bool) -> String {
     format!("{sold} {units} sold from a stock of {initial}. {harm}. The {found}")
 }
 
-/// Serializes a run. The entries of an added strategy hold its base, so this puts its name there.
+/// Serializes a run. Entries hold the stand-in of an added strategy, so this puts its name there.
 #[derive(Debug)]
 pub(crate) struct ExportedRun<'a>(pub &'a Run);
 

@@ -65,7 +65,7 @@ use crate::{
     shop::{
         Shop,
         contention::{ContentionTracker, Inside, Waiting},
-        lock_holders::{HeldLock, LockListing, LookupFailure, Unseen, bases},
+        lock_holders::{HeldLock, LockListing, LookupFailure, Unseen, stand_ins},
         metrics::ShopMetrics,
         recent_products::{ListedProduct, RecentProducts},
         reset::{ResetError, ResetTurn},
@@ -86,7 +86,7 @@ impl Backends {
 #[doc(hidden)]
 impl ContentionTracker {
     pub fn new<'a>(of: impl Fn(StrategyId) -> &'a Registry) -> Self {
-        Self::with_registries(|strategy| of(strategy.base()))
+        Self::with_registries(|strategy| of(strategy.stand_in()))
     }
 
     pub fn wait<'a>(&'a self, strategy: StrategyId, product: &'a Product) -> Waiting<'a> {
@@ -133,7 +133,7 @@ impl LeaseOwners {
 #[doc(hidden)]
 impl Order {
     pub fn describe(&self) -> String {
-        self.fingerprint(self.base())
+        self.fingerprint(self.stand_in())
     }
 
     pub fn wish(&self) -> LeaseOptions {
@@ -144,7 +144,7 @@ impl Order {
 #[doc(hidden)]
 impl PurchaseLog {
     pub fn note(&self, order: &Order, receipt: &Receipt) {
-        self.record(order.base(), order, receipt);
+        self.record(order.stand_in(), order, receipt);
     }
 }
 
@@ -162,7 +162,7 @@ impl RecentProducts {
 #[doc(hidden)]
 impl Recorder {
     pub fn begin(&self, order: &Order) -> OrderRecorder {
-        self.start(order.base(), order)
+        self.start(order.stand_in(), order)
     }
 
     pub fn join<'a>(
@@ -199,7 +199,7 @@ impl Shop {
         order: &'a mut Order,
         name: IdempotencyKey,
     ) -> BoxFuture<'a, Receipt> {
-        Box::pin(self.execute_idempotent(order.base(), order, name).map(|(it, _)| it))
+        Box::pin(self.execute_idempotent(order.stand_in(), order, name).map(|(it, _)| it))
     }
 
     pub fn purchase_once<'a>(
@@ -251,12 +251,12 @@ impl Shop {
 #[doc(hidden)]
 impl ShopMetrics {
     pub fn new<'a>(registry: &Registry, of: impl Fn(StrategyId) -> &'a Registry) -> Self {
-        Self::with_registries(registry, |strategy| of(strategy.base()))
+        Self::with_registries(registry, |strategy| of(strategy.stand_in()))
     }
 }
 
 pub fn purchase(order: &Order, method: &str, parent: Option<opentelemetry::Context>) -> Span {
-    span::request(order.base(), order, method, parent)
+    span::request(order.stand_in(), order, method, parent)
 }
 
 #[derive(Debug, Clone)]
@@ -267,7 +267,7 @@ pub struct RecentProduct {
 }
 
 fn recent_product(ListedProduct { product, at, strategy }: ListedProduct) -> RecentProduct {
-    RecentProduct { product, at, strategy: strategy.map(StrategyKey::base) }
+    RecentProduct { product, at, strategy: strategy.map(StrategyKey::stand_in) }
 }
 
 #[derive(Debug, Clone)]
@@ -280,7 +280,7 @@ pub struct LockSnapshot {
 
 fn snapshot(listing: &LockListing) -> LockSnapshot {
     let unseen = |it: &LookupFailure| Unseen {
-        strategies: bases(&it.strategies),
+        strategies: stand_ins(&it.strategies),
         reason: it.reason.clone(),
     };
     LockSnapshot {

@@ -75,11 +75,11 @@ impl Order {
     /// The store that the units are sold from.
     #[must_use]
     pub fn store(&self) -> Store {
-        self.elsewhere.unwrap_or(self.base().row().store)
+        self.elsewhere.unwrap_or(self.stand_in().row().store)
     }
 
     /// The key of [`Self::strategy`], for released functions that get no other.
-    pub(crate) fn base(&self) -> StrategyKey {
+    pub(crate) fn stand_in(&self) -> StrategyKey {
         self.strategy.into()
     }
 

@@ -186,7 +186,7 @@ impl Shop {
     /// Dropping the future passes a lease that may be held to the release task, which releases it.
     /// A write that has been sent is not recalled.
     pub fn purchase<'a>(&'a self, order: &'a Order) -> BoxFuture<'a, Receipt> {
-        Box::pin(self.run(order.base(), order).map(|(receipt, _)| receipt))
+        Box::pin(self.run(order.stand_in(), order).map(|(receipt, _)| receipt))
     }
 
     /// Like [`Self::purchase`], for any strategy. Also tells whether the purchase found its lock

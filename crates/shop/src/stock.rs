@@ -230,7 +230,7 @@ pub trait Stock: IdempotencyStore + Send + Sync {
         sale: &Sold,
     ) -> Result<Vec<(StrategyId, u64)>, BackendError> {
         let shares = self.attribute_oversell_under(seller.into(), product, sale).await?;
-        Ok(shares.into_iter().map(|(strategy, units)| (strategy.base(), units)).collect())
+        Ok(shares.into_iter().map(|(strategy, units)| (strategy.stand_in(), units)).collect())
     }
 
     /// Like [`Self::attribute_oversell`], for any strategy. Internal to Locklab.

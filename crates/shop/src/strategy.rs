@@ -19,7 +19,7 @@ use locklab_locks::{lock::redlock, step::Step};
 #[derive(Debug, Clone, Copy)]
 #[allow(clippy::disallowed_fields, reason = "the derives read every field")]
 pub struct Strategy {
-    /// The id of the strategy.
+    /// The id of the strategy. An added strategy has that of a stand-in with its store and family.
     pub id: StrategyId,
     /// The value of `lock=`.
     pub name: &'static str,

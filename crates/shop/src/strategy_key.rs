@@ -1,8 +1,8 @@
 //! Identifies a strategy inside the program. Unlike [`StrategyId`], the set of keys can grow.
 //!
-//! Released types, such as `Order`, can hold only the id of a strategy's *base*: the released
-//! strategy that is most like it. So functions take the key beside them.
-//! `clippy.toml` rejects a read of those ids, which would report the base in place of the strategy.
+//! Released types, such as `Order`, can hold only an id. For an added strategy, they hold its
+//! *stand-in*, so functions take the key beside them. `clippy.toml` rejects a read of those ids,
+//! which would report the stand-in in place of the strategy.
 //!
 //! Internal to Locklab: any version may change or remove these items, and the functions that take
 //! or return them.
@@ -74,7 +74,7 @@ impl StrategyKey {
 
     #[must_use]
     pub fn details(self) -> Details {
-        self.added().map_or_else(|| details::of(self.base()), |it| it.details)
+        self.added().map_or_else(|| details::of(self.stand_in()), |it| it.details)
     }
 
     /// Whether it has no id of its own. Such a strategy is never part of a default selection.
@@ -118,9 +118,12 @@ impl StrategyKey {
     }
 
     /// The id that stands for this strategy in released types. It has the same store and family.
+    ///
+    /// For an added strategy, this is the base of its definition, unless it changes the store:
+    /// `safe-postgres` has the base `safe`, and the stand-in `postgres-advisory`.
     #[must_use]
-    #[expect(clippy::disallowed_fields, reason = "the caller asks for the base")]
-    pub fn base(self) -> StrategyId {
+    #[expect(clippy::disallowed_fields, reason = "the caller asks for the stand-in")]
+    pub fn stand_in(self) -> StrategyId {
         self.row().id
     }
 
@@ -144,7 +147,7 @@ impl From<StrategyId> for StrategyKey {
     }
 }
 
-/// An added strategy equals no id, not even that of its base.
+/// An added strategy equals no id, not even its stand-in.
 impl PartialEq<StrategyId> for StrategyKey {
     fn eq(&self, id: &StrategyId) -> bool {
         *self == Self::from(*id)
@@ -152,7 +155,7 @@ impl PartialEq<StrategyId> for StrategyKey {
 }
 
 impl Strategy {
-    /// The key of this row, or of its base if the row is not registered.
+    /// The key of this row, or of its stand-in if the row is not registered.
     #[doc(hidden)]
     #[must_use]
     #[expect(clippy::disallowed_fields, reason = "only for a row that has no key")]

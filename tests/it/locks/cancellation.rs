@@ -169,7 +169,7 @@ async fn a_dropped_purchase_leaves_no_lock() {
         // With several nodes, the number of polls varies: the write may be stepped over.
         for _ in 0..ROUNDS_MAX {
             let dropped = harness.at_every_await(async |product, polls| {
-                shop.reset(&product, 1, Some(harness.strategy.base())).await.unwrap();
+                shop.reset(&product, 1, Some(harness.strategy.stand_in())).await.unwrap();
                 let order = Order { delay: Duration::from_millis(5), ..harness.order(&product) };
                 drop_after(polls, shop.execute(harness.strategy, &order)).await
             });
@@ -202,7 +202,7 @@ async fn a_dropped_purchase_with_a_mistake_leaves_no_lock() {
         harness
             .at_every_await(async |_, polls| {
                 let product: Product = OwnerToken::random().as_str().parse().unwrap();
-                shop.reset(&product, 1, Some(harness.strategy.base())).await.unwrap();
+                shop.reset(&product, 1, Some(harness.strategy.stand_in())).await.unwrap();
                 let faults = Faults::with_mistake(Vec::new(), Some(mistake), Arc::clone(&metrics));
                 drop_after(
                     polls,

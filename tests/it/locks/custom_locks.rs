@@ -233,7 +233,7 @@ async fn the_example_of_a_lock_and_a_lock_free_strategy_passes_the_scenarios() {
     }
 }
 
-/// The caller of such a parser would get the base.
+/// The caller of such a parser would get the stand-in.
 #[test]
 fn released_parsers_reject_an_added_name() {
     for scenario in

@@ -121,7 +121,7 @@ async fn timeout_and_retry_limit_end_the_wait() {
 async fn a_release_wakes_one_waiter() {
     const BUYERS: usize = 40;
     for row in locks().filter(|row| is_simulated(row)) {
-        let shops = SimulatedShops::with_stock(row.key().base(), BUYERS as u64).await;
+        let shops = SimulatedShops::with_stock(row.key().stand_in(), BUYERS as u64).await;
         let receipts = sell_to_all(&shops, 0, BUYERS, RetryPolicy::Notify).await;
         let retries: usize = receipts.iter().map(|receipt| receipt.retries as usize).sum();
         // One retry after subscribing, and a few after releases. Waking all would take 40² / 2.
@@ -152,7 +152,7 @@ async fn a_release_wakes_one_waiter_on_real_backends() {
 async fn the_ttl_of_a_dead_holder_ends_the_wait() {
     for row in locks().filter(|row| is_simulated(row) && row.key() != StrategyId::Mutex) {
         for policy in [RetryPolicy::Notify, RetryPolicy::Fifo] {
-            let shops = SimulatedShops::with_stock(row.key().base(), 1).await;
+            let shops = SimulatedShops::with_stock(row.key().stand_in(), 1).await;
             let faults = shops.fault("crash@after-acquire");
             shops.buy(Order { faults, ..shops.order(4_000, 1) }, Outcome::Error).await;
             let next = sell_to_all(&shops, 1, 1, policy).await.remove(0);

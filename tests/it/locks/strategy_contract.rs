@@ -177,7 +177,7 @@ async fn work_longer_than_the_ttl_oversells() {
     let past_ttl = [Expected::ExactWithinTtl, Expected::OversellsOrSticks];
     for row in StrategyId::all().map(StrategyId::row).filter(|it| past_ttl.contains(&it.expected)) {
         let name = row.name;
-        let shops = SimulatedShops::with_stock(row.key().base(), 1).await;
+        let shops = SimulatedShops::with_stock(row.key().stand_in(), 1).await;
         let second = after(5_000, async || shops.buy_from(1, shops.order(4_000, 1), Sold).await);
         let (first, second) = tokio::join!(shops.buy(shops.order(4_000, 12_000), Sold), second);
         assert!(first.violation.is_some() && second.violation.is_none(), "{first:?} {second:?}");

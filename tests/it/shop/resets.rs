@@ -44,7 +44,7 @@ async fn purchase_from_before_a_reset_cannot_sell_new_stock() {
         let is_session_lock = row.expected == Expected::ExactWhileConnected;
         let pause = if is_session_lock { "pause:60s@work" } else { PAUSE };
         let purchase = paused(&lab, row.key(), &product, &[pause]).await;
-        let mut reset = lab.shop().reset(&product, 3, Some(row.key().base()));
+        let mut reset = lab.shop().reset(&product, 3, Some(row.key().stand_in()));
         let receipt = if row.locks_rows() {
             let early = time::timeout(Duration::from_millis(200), &mut reset).await;
             assert!(early.is_err(), "{}: the reset did not wait for the row", row.name);

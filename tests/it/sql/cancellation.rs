@@ -50,7 +50,7 @@ async fn a_dropped_purchase_leaves_no_transaction() {
         for row @ &Strategy { name: strategy, .. } in
             native_sql_strategies().filter(|row| row.store == store)
         {
-            let id = row.key().base();
+            let id = row.key().stand_in();
             let dropped = bench.at_every_await(async |product, polls| {
                 shop.reset(&product, 2, Some(id)).await.unwrap();
                 drop_after(polls, shop.purchase(&order(&bench, id, &product))).await
@@ -87,8 +87,8 @@ async fn a_dropped_wait_for_a_row_leaves_no_transaction() {
         let short_timeout_shop = bench.shop();
         for row in native_sql_strategies().filter(|row| row.store == store) {
             let dropped = bench.at_every_await(async |product, polls| {
-                shop.reset(&product, 1, Some(row.key().base())).await.unwrap();
-                let mut purchase = order(&bench, row.key().base(), &product);
+                shop.reset(&product, 1, Some(row.key().stand_in())).await.unwrap();
+                let mut purchase = order(&bench, row.key().stand_in(), &product);
                 purchase.patience.wait = Duration::from_millis(200);
                 let purchase = drop_after(polls, short_timeout_shop.purchase(&purchase));
                 bench.with_locked_rows(purchase).await
@@ -111,7 +111,7 @@ async fn a_dropped_wait_for_a_row_leaves_no_transaction() {
 #[tokio::test]
 async fn dropped_pool_waiter_passes_its_connection_on() {
     for row @ &Strategy { name: strategy, store, .. } in row_lock_strategies() {
-        let id = row.key().base();
+        let id = row.key().stand_in();
         let mut bench = LockHarness::for_store(store).await;
         bench.replace_sql_client(1, BACKEND_TIMEOUT).await;
         let shop = bench.shop();

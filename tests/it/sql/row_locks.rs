@@ -107,7 +107,7 @@ async fn a_wait_for_a_locked_row_times_out_in_the_database() {
     for store in SQL_STORES {
         let mut harness = LockHarness::for_store(store).await;
         let shop = harness.shop();
-        shop.reset(&product, 9, Some(harness.strategy.base())).await.unwrap();
+        shop.reset(&product, 9, Some(harness.strategy.stand_in())).await.unwrap();
         let rows = || native_sql_strategies().filter(|row| row.store == store);
         // The client's timeouts cannot expire, so only the database ends a wait.
         let clock = FrozenClock::new();
@@ -118,7 +118,8 @@ async fn a_wait_for_a_locked_row_times_out_in_the_database() {
             for row in rows() {
                 let policies = [RetryPolicy::None, RetryPolicy::Jitter];
                 for &policy in &policies[..if row.locks_rows() { 2 } else { 1 }] {
-                    let mut order = Order { strategy: row.key().base(), ..harness.order(&product) };
+                    let mut order =
+                        Order { strategy: row.key().stand_in(), ..harness.order(&product) };
                     order.patience.wait = wait;
                     order.patience.policy = policy;
                     let receipt = short_timeout_shop.purchase(&order).await;
@@ -133,7 +134,7 @@ async fn a_wait_for_a_locked_row_times_out_in_the_database() {
         drop(clock);
         for (row, sold) in rows().zip(1..) {
             let receipt = shop
-                .purchase(&Order { strategy: row.key().base(), ..harness.order(&product) })
+                .purchase(&Order { strategy: row.key().stand_in(), ..harness.order(&product) })
                 .await;
             assert_eq!(receipt.outcome, Outcome::Sold, "{}: {receipt:?}", row.name);
             assert_eq!(shop.tally(&product, store).await.unwrap().unwrap().sold, sold);

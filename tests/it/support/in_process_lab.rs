@@ -55,7 +55,7 @@ pub async fn product(lab: &HttpLab, strategy: impl Into<StrategyKey>, stock: u64
 
 /// An order with the default retry policy, and a TTL and a wait that outlast the test.
 pub fn order(strategy: impl Into<StrategyKey>, product: &Product) -> Order {
-    let order = Order::of(strategy.into().base(), product.clone());
+    let order = Order::of(strategy.into().stand_in(), product.clone());
     let long = Duration::from_secs(50);
     let retry = RetryOptions { wait: long, ..order.patience.clone() };
     Order { ttl: long, delay: Duration::ZERO, patience: retry, ..order }

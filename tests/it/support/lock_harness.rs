@@ -195,7 +195,7 @@ impl LockHarness {
     }
 
     pub fn order(&self, product: &Product) -> Order {
-        let order = Order::of(self.strategy.base(), product.clone());
+        let order = Order::of(self.strategy.stand_in(), product.clone());
         Order { delay: Duration::ZERO, ttl: TTL, ..order }
     }
 

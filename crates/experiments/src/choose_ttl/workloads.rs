@@ -126,7 +126,7 @@ pub async fn measure(
     let queue = Mutex::new(works.iter());
     let buys = (0..buyers).map(|_| async {
         let product = harness.create_product("choose-ttl", lock, works.len() as u64).await?;
-        let order = Order { ttl: LONG_TTL, ..Order::of(lock.base(), product) };
+        let order = Order { ttl: LONG_TTL, ..Order::of(lock.stand_in(), product) };
         buy(harness.lab.shop(), lock, &order, &queue).await
     });
     let mut all = std::pin::pin!(try_join_all(buys));
@@ -151,7 +151,7 @@ pub async fn contend(
     let units = units.div_ceil(PRODUCTS as u32);
     let sales = works.chunks(works.len().div_ceil(PRODUCTS)).map(|works| async {
         let product = harness.create_product("choose-ttl", lock, units.into()).await?;
-        let order = Order { ttl, ..Order::of(lock.base(), product.clone()) };
+        let order = Order { ttl, ..Order::of(lock.stand_in(), product.clone()) };
         let queue = Mutex::new(works.iter());
         let buys = (0..BUYERS).map(|_| buy(harness.lab.shop(), lock, &order, &queue));
         let purchases = try_join_all(buys).await?.concat();

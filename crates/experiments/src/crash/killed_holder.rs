@@ -45,7 +45,7 @@ pub async fn kill(
         Plan::new(
             buyer,
             lock,
-            Order { ttl, patience: retry, ..Order::of(lock.base(), product.clone()) },
+            Order { ttl, patience: retry, ..Order::of(lock.stand_in(), product.clone()) },
         )
     };
     let step = holder_process::first_supported_step(lock, &[Step::BeforeWrite, Step::Take])

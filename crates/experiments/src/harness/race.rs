@@ -76,7 +76,7 @@ impl Race {
         let delay = self.work;
         let ttl = self.ttl;
         let retry = self.patience.clone();
-        Order { delay, ttl, patience: retry, ..Order::of(self.lock.base(), product.clone()) }
+        Order { delay, ttl, patience: retry, ..Order::of(self.lock.stand_in(), product.clone()) }
     }
 
     /// Runs the race once. Returns all purchases and the final state. The order of the buyers and

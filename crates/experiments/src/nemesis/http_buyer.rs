@@ -121,7 +121,7 @@ impl Buyer {
         let policy = RetryPolicy::VARIANTS.choose(&mut self.rng).copied().unwrap_or_default();
         let is_coverage_fault = batch.fault.is_some_and(|fault| COVERAGE_FAULTS.contains(&fault));
         let delay = if is_coverage_fault { LONG_WORK } else { WORK };
-        let mut order = Order::of(products.lock.base(), batch.product.clone());
+        let mut order = Order::of(products.lock.stand_in(), batch.product.clone());
         (order.delay, order.ttl) = (delay, TTL);
         order.patience = RetryOptions {
             policy,

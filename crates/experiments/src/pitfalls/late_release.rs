@@ -65,7 +65,7 @@ async fn interleave(trial: Trial<'_>) -> Result<Observed, ScenarioError> {
     let order = |ttl, wait| Order {
         ttl,
         patience: holder_process::fixed_retry(RETRY_DELAY, wait),
-        ..Order::of(lock.base(), product.clone())
+        ..Order::of(lock.stand_in(), product.clone())
     };
     let monitor = StallMonitor::start();
     let not_measured = |buyer, margin, fix: &str| {

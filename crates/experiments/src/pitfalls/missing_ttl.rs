@@ -27,7 +27,7 @@ const TTLS_AWAITED: u32 = 3;
 
 pub(super) async fn run(trial: Trial<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let Trial { harness, lock, ttl, product, number } = trial;
-    let order = || Order::of(lock.base(), product.clone());
+    let order = || Order::of(lock.stand_in(), product.clone());
     let step = holder_process::first_supported_step(lock, &[Step::BetweenSetnxAndExpire])
         .unwrap_or(Step::AfterAcquire);
     let plan = Plan::new(0, lock, Order { ttl, ..order() });

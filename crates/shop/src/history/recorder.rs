@@ -375,7 +375,7 @@ mod tests {
     fn events_before_a_reset_are_dropped() {
         let order = Order::of(StrategyId::Safe, Product::default());
         let (recorder, mut tasks) = channel(true, Exporter::default().registry());
-        let mut order_recorder = recorder.start(order.base(), &order);
+        let mut order_recorder = recorder.start(order.stand_in(), &order);
         for generation in ["before", "after"] {
             order_recorder.learn(0, &Generation(generation.to_owned()));
             order_recorder.note(0, EventKind::Read { since_ns: 0, stock: 1, sold: 0 });
@@ -395,7 +395,7 @@ mod tests {
         let crashed = EventKind::Unknown { step: Step::Work };
         for (end, last) in [(Some(crashed), "unknown"), (None, "released")] {
             let (recorder, mut tasks) = channel(true, Exporter::default().registry());
-            let mut order_recorder = recorder.start(order.base(), &order);
+            let mut order_recorder = recorder.start(order.stand_in(), &order);
             let token = OrderRecorder::token(&order.id);
             let fencing_token = None;
             let until_ns = None;

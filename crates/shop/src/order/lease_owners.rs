@@ -61,7 +61,7 @@ impl LeaseOwners {
         let since = Instant::now();
         let owner = LeaseOwner {
             token: token.clone(),
-            strategy: strategy.base(),
+            strategy: strategy.stand_in(),
             product: product.clone(),
             order_id: order_id.cloned(),
             since,

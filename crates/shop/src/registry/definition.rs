@@ -115,14 +115,14 @@ impl Definition {
     /// are unrelated, so [`KeyLockVariant::called`] must return `postgres/{name}` or
     /// `mysql/{name}`.
     pub fn store(mut self, store: Store) -> Self {
-        // Released types find the store through this id.
-        let id = match store {
+        // Released types find the store through the id.
+        let stand_in = match store {
             _ if store == self.base.row().store => self.base,
             Store::Redis => StrategyId::Safe,
             Store::Postgres => StrategyId::PostgresAdvisory,
             Store::MySql => StrategyId::MysqlLock,
         };
-        self.row = Strategy { id, store, ..self.row };
+        self.row = Strategy { id: stand_in, store, ..self.row };
         self
     }
 

@@ -256,7 +256,7 @@ mod tests {
     async fn backend_queue_stays_short() {
         let limit = AttemptLimit::default();
         let strategy = StrategyKey::default();
-        let order = Order::of(strategy.base(), Name::default());
+        let order = Order::of(strategy.stand_in(), Name::default());
         let [hot, other]: [Name; 2] = ["hot", "other"].map(|name| name.parse().unwrap());
         let until = Instant::now() + WAIT_MIN;
         let admit = |name| limit.admit(strategy, &order, name, until);

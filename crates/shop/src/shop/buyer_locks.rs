@@ -117,11 +117,11 @@ mod tests {
     fn buyers_are_shared_neither_by_processes_nor_with_a_lock_left_behind() {
         let order = Order::of(StrategyId::Naive, Product::default());
         let locks = BuyerLocks::default();
-        let left = locks.assign(order.base(), &order).name.clone();
+        let left = locks.assign(order.stand_in(), &order).name.clone();
         let mut names = BTreeSet::new();
         for process in [&locks, &BuyerLocks::default()] {
             for _ in 0..2 * BUYERS {
-                let buyer = process.assign(order.base(), &order);
+                let buyer = process.assign(order.stand_in(), &order);
                 names.insert(buyer.name.clone());
                 buyer.released();
             }

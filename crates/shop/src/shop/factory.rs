@@ -64,7 +64,7 @@ impl Dependencies<'_> {
     #[must_use]
     pub fn build(&self, strategy: StrategyKey) -> StrategyImpl {
         match registry::constructor(strategy) {
-            None => self.connect(strategy.base()),
+            None => self.connect(strategy.stand_in()),
             Some(constructor) => {
                 self.build_added(strategy, constructor).unwrap_or_else(StrategyImpl::Absent)
             }

@@ -178,8 +178,8 @@ async fn back_off(order: &Order, deadline: Instant, backoff: &mut Duration) -> R
 fn duration_max(order: &Order) -> Duration {
     let retry_options = &order.patience;
     // Strategies without a lock may wait too: for a row, or in the queue.
-    let waits =
-        retry_options.policy != RetryPolicy::None || order.base().row().family == Family::LockFree;
+    let waits = retry_options.policy != RetryPolicy::None
+        || order.stand_in().row().family == Family::LockFree;
     let wait = if waits { retry_options.wait } else { Duration::ZERO };
     wait + order.delay + order.ttl
 }

@@ -115,8 +115,8 @@ impl LookupFailure {
     }
 }
 
-pub(crate) fn bases(strategies: &[StrategyKey]) -> Vec<StrategyId> {
-    StrategyId::all().filter(|id| strategies.iter().any(|it| it.base() == *id)).collect()
+pub(crate) fn stand_ins(strategies: &[StrategyKey]) -> Vec<StrategyId> {
+    StrategyId::all().filter(|id| strategies.iter().any(|it| it.stand_in() == *id)).collect()
 }
 
 /// Strategies that share their locks, and so exclude each other.
@@ -374,7 +374,7 @@ impl LockGroup<'_> {
         let strategies = self.listed(strategy);
         let lock = HeldLock {
             product: product.clone(),
-            strategies: bases(&strategies),
+            strategies: stand_ins(&strategies),
             name: lock.map_or_else(String::new, |lock| lock.called(product)),
             kind,
             holding,

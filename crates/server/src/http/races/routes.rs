@@ -185,8 +185,8 @@ async fn render_progress(app: Arc<App>, race: Arc<Race>) {
         let Doing { what, on_sale } = race.watched.lock().clone();
         let mut tally = None;
         let mut presence = None;
-        if let Some((base, product)) = &on_sale {
-            tally = app.shop.tally(product, base.row().store).await.ok().flatten();
+        if let Some((stand_in, product)) = &on_sale {
+            tally = app.shop.tally(product, stand_in.row().store).await.ok().flatten();
             let is_in_process = race.wanted.lesson == Lesson::NoLock;
             presence = is_in_process.then(|| app.shop.metrics().presence.total(product));
         }
