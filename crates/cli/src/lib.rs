@@ -8,6 +8,7 @@ mod charge;
 mod choose_ttl;
 mod command_groups;
 mod compare;
+mod compat;
 mod config;
 mod embed;
 mod environment;
@@ -207,9 +208,8 @@ pub enum Command {
     Man(ManArgs),
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::reexec_with_clean_env as start_afresh;
+pub use self::compat::start_afresh;
 
 #[cfg(test)]
 mod tests {

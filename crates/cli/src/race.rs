@@ -58,7 +58,7 @@ pub struct OversellArgs {
     #[arg(long, default_value = "none", value_delimiter = ',',
           value_parser = StrategyFilter::Any.parser(),
           conflicts_with = "all")]
-    lock: Vec<StrategyId>,
+    pub(crate) lock: Vec<StrategyId>,
 
     /// Test every locking strategy from none to mysql-atomic, one at a time
     #[arg(long)]
@@ -120,14 +120,7 @@ pub struct OversellArgs {
 }
 
 impl OversellArgs {
-    /// The strategies to sell under, each once.
-    #[must_use]
-    pub fn locks(&self) -> Vec<StrategyId> {
-        // This keeps the order of the list of strategies, and drops repetitions.
-        StrategyId::all().filter(|id| self.all || self.lock.contains(id)).collect()
-    }
-
-    /// Like [`Self::locks`], for any strategy. Internal to Locklab.
+    /// The strategies to sell under, each once and in display order. Internal to Locklab.
     #[doc(hidden)]
     #[must_use]
     pub fn strategies(&self, config: &Config) -> Vec<StrategyKey> {

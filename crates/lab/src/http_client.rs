@@ -132,9 +132,8 @@ pub fn connect_address(listen: SocketAddr) -> SocketAddr {
     SocketAddr::new(ip, listen.port())
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::connect_address as nearby;
+pub use crate::compat::nearby;
 
 #[cfg(test)]
 mod tests {

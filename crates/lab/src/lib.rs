@@ -1,6 +1,7 @@
 //! Startup and shutdown: builds the backends, the shop and the background tasks from the
 //! configuration.
 
+mod compat;
 pub mod error;
 pub mod http_client;
 #[doc(hidden)]
@@ -363,8 +364,5 @@ async fn metrics_upkeep_loop(exporter: Arc<Exporter>) {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::http_client as client;
-#[doc(hidden)]
-pub use locklab_cli as cli;
+pub use self::compat::{cli, client};

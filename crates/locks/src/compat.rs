@@ -13,7 +13,7 @@ pub use crate::lock::mysql_lock::MySqlNamedLock as Named;
 pub use crate::lock::zookeeper::ZooKeeperLock as SessionNode;
 pub use crate::{
     clients as wires,
-    clients::{metrics::BackendKind as Wire, status as standing},
+    clients::{metrics::BackendKind as Wire, status as standing, status::ServerStatus as Standing},
     lease::{
         manager as keeper,
         manager::{LeaseOptions as Wish, LockManager as Keeper},
@@ -54,8 +54,8 @@ use std::{sync::Arc, time::Duration};
 use crate::{
     BackendError, Lease, LeaseOptions, LockManager, Locks, Name, RetryOptions,
     clients::{
-        self,
         metrics::{BackendKind, BackendMetrics},
+        status::ServerStatus,
     },
     fault::Faults,
     lease::{
@@ -145,24 +145,31 @@ impl Locks {
     }
 }
 
+#[doc(hidden)]
+impl ServerStatus {
+    pub fn is_fit(&self) -> bool {
+        self.is_healthy()
+    }
+}
+
 #[cfg(any(feature = "etcd", feature = "redis", feature = "sql", feature = "zookeeper"))]
 #[doc(hidden)]
-impl clients::health::Health {
-    pub fn standing(&self) -> clients::status::ServerStatus {
+impl crate::clients::health::Health {
+    pub fn standing(&self) -> ServerStatus {
         self.status()
     }
 }
 
 #[cfg(feature = "etcd")]
 #[doc(hidden)]
-impl clients::etcd::EtcdClient {
+impl crate::clients::etcd::EtcdClient {
     pub fn fit(&self) -> Result<(), BackendError> {
         self.ensure_healthy()
     }
 
     pub async fn found<T, F: Future<Output = Result<T, etcd_client::Error>>>(
         &self,
-        op: clients::metrics::Op,
+        op: crate::clients::metrics::Op,
         send: impl Fn(etcd_client::Client) -> F,
     ) -> Result<Option<T>, BackendError> {
         self.command_or_not_found(op, send).await
@@ -171,32 +178,33 @@ impl clients::etcd::EtcdClient {
 
 #[cfg(feature = "redis")]
 #[doc(hidden)]
-impl clients::redis::RedisClient {
+impl crate::clients::redis::RedisClient {
     pub fn fit(&self, name: &str) -> Result<(), BackendError> {
         self.ensure_healthy(name)
     }
 
-    pub fn wakeups(&self) -> &clients::redis::Subscriber {
+    pub fn wakeups(&self) -> &crate::clients::redis::Subscriber {
         self.subscriber()
     }
 }
 
 #[cfg(feature = "sql")]
 #[doc(hidden)]
-impl clients::sql::SqlClient {
+impl crate::clients::sql::SqlClient {
     pub fn session_aside(
         self: &Arc<Self>,
-    ) -> futures_util::future::BoxFuture<'_, Result<clients::sql::Session, BackendError>> {
+    ) -> futures_util::future::BoxFuture<'_, Result<crate::clients::sql::Session, BackendError>>
+    {
         self.admin_session()
     }
 }
 
 #[cfg(feature = "zookeeper")]
 #[doc(hidden)]
-impl clients::zookeeper::ZooKeeperClient {
+impl crate::clients::zookeeper::ZooKeeperClient {
     pub async fn found<T>(
         &self,
-        op: clients::metrics::Op,
+        op: crate::clients::metrics::Op,
         session: &zookeeper_client::Client,
         send: impl AsyncFnOnce(&zookeeper_client::Client) -> Result<T, zookeeper_client::Error>,
     ) -> Result<Option<T>, BackendError> {

@@ -189,6 +189,5 @@ async fn drain_later(stop: CancellationToken, draining: CancellationToken, delay
     draining.cancel();
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::HttpLab as Lab;
+pub use crate::compat::Lab;

@@ -38,14 +38,5 @@ impl ServerStatus {
     }
 }
 
-// Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]
-pub use self::ServerStatus as Standing;
-
-impl ServerStatus {
-    #[doc(hidden)]
-    #[must_use]
-    pub fn is_fit(&self) -> bool {
-        self.is_healthy()
-    }
-}
+pub use crate::compat::Standing;
