@@ -5,7 +5,9 @@ use std::{error::Error, fmt::Write, fs, path::Path};
 
 fn main() -> Result<(), Box<dyn Error>> {
     let out = std::env::var("OUT_DIR")?;
-    fs::write(Path::new(&out).join("topics.rs"), topics()?)?;
+    let topics_file = Path::new(&out).join("topics.rs");
+    fs::write(&topics_file, topics()?)?;
+    println!("cargo::rustc-env=TOPICS_FILE={}", topics_file.display());
     fs::write(Path::new(&out).join("images.rs"), images()?)?;
     Ok(())
 }

@@ -60,7 +60,7 @@ macro_rules! topics {
 }
 
 // `build.rs` writes the call from the manual's index, `docs/README.md`.
-include!(concat!(env!("OUT_DIR"), "/topics.rs"));
+include!(env!("TOPICS_FILE"));
 
 fn pages() -> impl Iterator<Item = &'static ManualPage> {
     TOPICS.iter().flat_map(|(_, pages)| *pages)
