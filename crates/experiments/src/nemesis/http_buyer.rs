@@ -18,6 +18,7 @@ use crate::harness::http_order;
 use locklab_cli::FaultName;
 use locklab_lab::http_client::Connection;
 use locklab_locks::{
+    step::Step,
     token::OwnerToken,
     wait::{RetryOptions, RetryPolicy},
 };
@@ -132,9 +133,14 @@ impl Buyer {
             ..order.patience
         };
         self.workload.settings.note(0, &order);
-        let path = http_order::path(products.lock, &order);
+        let mut path = http_order::path(products.lock, &order);
+        let loses_replies = batch.fault == Some(FaultName::RedisReplies);
+        if loses_replies && products.lock.row().steps.contains(&Step::Take) {
+            // An atomic update comes before the work, so it needs a delay of its own.
+            path += &format!("&fault=pause:{}ms@{}", LONG_WORK.as_millis(), Step::Take.name());
+        }
         // Only a client with a key can find out that a lost reply was that of a sale.
-        let has_key = self.rng.random_bool(0.5) || batch.fault == Some(FaultName::RedisReplies);
+        let has_key = self.rng.random_bool(0.5) || loses_replies;
         let key = has_key.then(OwnerToken::random);
         let began = Instant::now();
         let mut result = self.send(batch, &path, key.as_ref()).await;
