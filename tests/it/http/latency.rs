@@ -75,6 +75,19 @@ async fn each_backend_gets_its_own_latency() {
     }
 }
 
+/// The lease is three round trips old at its release, but only two have passed since its grant.
+#[tokio::test]
+async fn share_of_the_ttl_includes_the_acquire() {
+    let server = Server::start(&["--latency=0", "--command-timeout=30s"]);
+    server.post("/purchase?lock=safe").await.assert_outcome("sold");
+    let share = async || server.metric("locklab_lock_hold_ttl_ratio_sum{lock=\"safe\"}").await;
+    let before = share().await;
+    server.post("/latency?redis=200ms&for=5m").await.with_status(200);
+    server.post("/purchase?lock=safe&delay=0&ttl=60s").await.assert_outcome("sold");
+    let age = (share().await - before) * 60.0;
+    assert!(age > 0.55, "{age}");
+}
+
 #[tokio::test]
 async fn stopped_backend_is_reported_as_down() {
     let server = Server::start(&["--latency=1ms", "--redis-url=redis://127.0.0.1:1"]);

@@ -115,14 +115,15 @@ impl LockedPurchase<'_> {
     /// Releases the lease at the lock service, and then admits the next waiter of the FIFO queue.
     fn release(&mut self, item: usize, lock: ItemLock) -> impl Future<Output = ()> {
         let ItemLock { lease, fifo_permit, owner_guard, holding, priority } = lock;
-        let TransferableLease { inner: lease, granted, hand_overs, .. } = lease;
+        let TransferableLease { inner: lease, hand_overs, .. } = lease;
         let product = &self.order.items[item].product;
         let now = Instant::now();
         let since_ns = self.recorder.ns(now);
         let until_ns = lease.deadline().map(|deadline| self.recorder.ns(deadline));
-        let age = now - granted;
+        // The TTL already runs while the grant is on its way, so the age follows from the deadline.
+        let ttl = lease.ttl();
         let ttl_ratio =
-            lease.fixed_deadline().map(|_| age.as_secs_f64() / lease.ttl().as_secs_f64());
+            lease.fixed_deadline().map(|deadline| (now + ttl - deadline).div_duration_f64(ttl));
 
         // An `async fn` would store the whole lock twice in the future of every purchase.
         async move {
