@@ -94,7 +94,9 @@ export function tryMetrics() {
  * @returns {{name: string, baseline_ms: number, last_spike: ?{latency_ms: number, ends_in_ms: number}}[]}
  */
 export function tryAddedLatency() {
-  const { status, body } = http.get(`${BASE_URL}/latency`, { ...params('latency'), responseCallback: null });
+  // A server that hangs must not hold back the summary.
+  const how = { ...params('latency'), responseCallback: null, timeout: '5s' };
+  const { status, body } = http.get(`${BASE_URL}/latency`, how);
   try {
     return (status === 200 && JSON.parse(body).backends) || [];
   } catch {
