@@ -206,11 +206,19 @@ def sells_alone(project):
     return "one Redis is enough"
 
 
+def adds_latency(project: Project) -> str:
+    """LOCKLAB_LATENCY reaches the server, whose relay finds Redis by its name."""
+    project.compose("up", "--detach", *project.services["k6"]["depends_on"], LOCKLAB_LATENCY="20ms")
+    until("the server has a relay", lambda: (ask("8080/latency") or {}).get("backends"))
+    until("a sale is delayed", lambda: (ask("8080/purchase", "POST") or {}).get("duration_ms", 0) > 60)
+    return "latency is added"
+
+
 LESSONS = {
     "all": [sells_everything, is_watched, has_several_servers],
     "failover": [survives_its_primary],
     "cluster": [survives_its_primary],
-    "minimal": [sells_alone],
+    "minimal": [sells_alone, adds_latency],
 }
 
 
