@@ -139,9 +139,6 @@ impl Cli {
             let error = suggestion::add_to_error(error, &command);
             environment::add_env_var_to_error(error, &mut command)
         })?;
-        for flag in scenarios::ignored_flags(&command, &matches) {
-            writeln!(io::stderr(), "locklab: {flag}").ok();
-        }
         let mut cli =
             Self::from_arg_matches(&matches).map_err(|error| error.format(&mut command))?;
         cli.config.clear_empty_values();
@@ -152,6 +149,9 @@ impl Cli {
                  its own connections to the servers. Remove the flag, or unset the variable\n"
             );
             return Err(clap::Error::raw(ErrorKind::ArgumentConflict, message));
+        }
+        for flag in scenarios::ignored_flags(&command, &matches) {
+            writeln!(io::stderr(), "locklab: {flag}").ok();
         }
         cli.config.is_child =
             matches!(cli.command, Some(Command::Member(_) | Command::Scenario(Scenario::Buyers)));

@@ -130,9 +130,11 @@ fn flag_is_never_ignored() {
         ("--latency=1ms --redis-url=http://127.0.0.1:1", "not a Redis URL"),
         ("nemesis --latency=1ms", "does not support --latency"),
         ("anomaly --latency=1ms", "does not support --latency"),
+        ("check-app --latency=1ms", "does not support --latency"),
     ] {
         let error = usage_error(&Vec::from_iter(arguments.split(' ')));
         assert!(error.contains(words) && !error.contains("hunter2"), "{arguments}: {error}");
+        assert!(!error.contains("has no effect"), "{arguments}: {error}");
     }
 }
 
