@@ -1,6 +1,6 @@
 //! The soak test: checks that resource use and latency do not grow. Clients with every retry policy
-//! send requests at a constant rate for the duration in FOR, while the server is sampled from
-//! outside.
+//! send requests at a constant rate. After a warm-up, the server is sampled from outside for the
+//! duration in FOR.
 //!
 //! Usage: `scaling soak [PAGE]`. Prints tables, and writes them into that page. It measures
 //! STRATEGIES (default: all that are safe on several servers). As for scenarios, the exit code is 1
@@ -39,6 +39,8 @@ const NOT_MEASURED: u8 = 2;
 const REQUEST_INTERVAL: Duration = Duration::from_secs(2);
 /// The shortest run in which each fifth has several samples.
 const DURATION_MIN: Duration = Duration::from_secs(60);
+/// The load before the first sample. Memory rises until the time series of `/live` is full.
+const WARM_UP: Duration = Duration::from_secs(300);
 /// How long a server takes to become idle after startup.
 const SETTLE_TIME: Duration = Duration::from_secs(5);
 /// How long an idle server is measured. CPU time has a resolution of 10 ms.
@@ -134,10 +136,11 @@ async fn measure(page: Option<&str>) -> Result<u8, Cause> {
     let clients = strategies.len() * RetryPolicy::VARIANTS.len() * 2;
     let about = format!(
         "{clients} clients, with {} strategies and every retry policy, each sent a request every \
-         {} s for {} s.",
+         {} s for {} s, after {} s of warm-up.",
         strategies.len(),
         REQUEST_INTERVAL.as_secs(),
-        all.as_secs()
+        all.as_secs(),
+        WARM_UP.as_secs()
     );
     let text = format_results(&about, &series, &Costs { idle_memory, idle, scrape, client_group });
     println!("{}", tables::place(machine));
@@ -192,8 +195,10 @@ async fn load(
         let mut samples = BTreeMap::<String, Vec<f64>>::new();
         // Every client sends a request between two samples.
         let every = REQUEST_INTERVAL.max(all / 100);
-        let mut ticks = time::interval_at(began + every, every);
-        while began.elapsed() < all {
+        time::sleep(WARM_UP).await;
+        latencies.borrow_mut().clear();
+        let mut ticks = time::interval_at(began + WARM_UP + every, every);
+        while began.elapsed() < WARM_UP + all {
             ticks.tick().await;
             for (name, value) in sample_process(locklab, &latencies.take())? {
                 samples.entry(name).or_default().push(value);
