@@ -107,6 +107,28 @@ while True:
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
+async fn a_subscription_in_a_transaction_shifts_no_reply() {
+    let script = r#"
+import contextlib, os, sys, redis
+store = redis.from_url(os.environ["REDIS_URL"])
+with contextlib.suppress(redis.ResponseError):
+    store.pipeline().execute_command("SUBSCRIBE", "news").execute_command("GET").execute()
+store.incr("sold") if "fixed" in sys.argv else store.set("sold", int(store.get("sold")) + 1)
+"#;
+    let file = "db = 'redis'
+        setup = 'redis-cli -u $REDIS_URL SET sold 7'
+        operations.broken.run = 'python3 a.py'
+        operations.fixed.run = 'python3 a.py fixed'";
+    let project = TempProject::new(&[("locklab.toml", file), ("a.py", script)]);
+    project.assert_passes("--only fixed").await;
+    let (code, output) = project.check("--only broken --details").await;
+    let steps = ["MULTI; SUBSCRIBE news; GET; EXEC -> ERROR EXECABORT", "GET sold -> 7"];
+    assert!(code == 1 && steps.iter().all(|step| output.contains(step)), "{output}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn large_redis_values_pass_through() {
     let script = r#"
 import os, psycopg, redis

@@ -82,6 +82,11 @@ impl Link {
         self.transaction.is_some()
     }
 
+    /// Whether Redis confirms a command with messages. In a transaction, it replies `QUEUED` instead.
+    pub(crate) fn is_subscription(&self, command: &Command) -> bool {
+        command.name.ends_with("SUBSCRIBE") && !self.in_transaction()
+    }
+
     /// Sends a command whose confirmations are forwarded like messages.
     pub(crate) async fn subscribe(&mut self, command: &[u8]) {
         self.is_subscribed = true;

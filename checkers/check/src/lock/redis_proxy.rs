@@ -183,7 +183,7 @@ impl<'a> Relay<'a> {
         // Redis does not answer an empty command.
         let Some(command) = Command::parse(&frame.value) else { return Ok(()) };
         command.check_supported()?;
-        let is_subscription = command.name.ends_with("SUBSCRIBE");
+        let is_subscription = self.link.is_subscription(&command);
         self.history.send_modify(|it| {
             it.last_sent = Instant::now();
             it.is_subscribed |= is_subscription;

@@ -48,7 +48,7 @@ pub(super) async fn relay(
         // Redis does not answer an empty command.
         let Some(command) = Command::parse(&frame.value) else { continue };
         command.check_supported()?;
-        if command.name.ends_with("SUBSCRIBE") {
+        if link.is_subscription(&command) {
             link.subscribe(&frame.bytes).await;
             continue;
         }
