@@ -42,7 +42,8 @@ struct Lab {
 impl Lab {
     /// With the flags that the document says.
     async fn start(backends: Backends) -> Self {
-        Self::with_flags(backends, &[["--queue-max", "20"], SHORT_REDIS_TIMEOUT].concat()).await
+        let flags = [["--queue-max", "20"], ["--latency", "0"], SHORT_REDIS_TIMEOUT];
+        Self::with_flags(backends, &flags.concat()).await
     }
 
     async fn with_flags(backends: Backends, flags: &[&str]) -> Self {
