@@ -69,7 +69,10 @@ fn as_user(user: &str, server: &Embedded) -> String {
 
 /// Starts a server whose `root` needs no password.
 async fn start_mysql(settings: &[&str]) -> Embedded {
-    let server = locklab_embedded::mysql::start_with(settings).await;
+    // A test's thread may block during a handshake, while another server starts.
+    let handshake_timeout = format!("--connect-timeout={}", DEADLINE.as_secs());
+    let settings = [&[handshake_timeout.as_str()], settings].concat();
+    let server = locklab_embedded::mysql::start_with(&settings).await;
     let server =
         server.expect("the tests need a real MariaDB or MySQL; `make install-test` installs it");
     let mut conn = MySqlConnection::connect(&server.url()).await.unwrap();
