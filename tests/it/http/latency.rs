@@ -75,6 +75,25 @@ async fn each_backend_gets_its_own_latency() {
     }
 }
 
+/// Errors advise a longer timeout, so that must work, also above the timeouts of health probes.
+async fn assert_longer_timeout_tolerates(backend: &str, flag: &str, latency: &str) {
+    let _cpu = reserve(Share::Core).await;
+    let embed = format!("--embed=redis,{backend}");
+    let server = Server::start_async(&[&embed, "--latency=0", flag]).await;
+    assert_delayed(&server, backend, Duration::ZERO).await;
+    server.post(&format!("/latency?{backend}={latency}&for=5m")).await.with_status(200);
+    let purchase = format!("/purchase?lock={backend}&delay=0&ttl=25s");
+    server.post(&purchase).await.assert_outcome("sold");
+    server.post(&format!("/latency?{backend}=0&for=0")).await.with_status(200);
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn longer_timeout_tolerates_a_slow_etcd() {
+    assert_longer_timeout_tolerates("etcd", "--etcd-timeout=30s", "2500ms").await;
+}
+
 /// The lease is three round trips old at its release, but only two have passed since its grant.
 #[tokio::test]
 async fn share_of_the_ttl_includes_the_acquire() {

@@ -57,8 +57,12 @@ const PROBE_AFTER: Duration = Duration::from_millis(200);
 const RESEND_AFTER: Duration = Duration::from_secs(1);
 /// The keepalive ping interval. etcd may close connections that ping more often.
 const KEEP_ALIVE_INTERVAL: Duration = Duration::from_secs(5);
-/// The keepalive timeout, after which a possibly half-open connection is replaced.
-const KEEP_ALIVE_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// How long a member may take to answer a health probe. It is a fraction of the client's timeout,
+/// so that a command has time to fail over, and a longer timeout also tolerates a slower network.
+fn probe_timeout(timeout: Duration) -> Duration {
+    (timeout / 5).max(RESEND_AFTER)
+}
 
 /// The client of an etcd cluster. It connects lazily, and again after every loss.
 ///
@@ -91,7 +95,8 @@ impl EtcdClient {
         for endpoint in endpoints {
             let mut connect = ConnectOptions::new()
                 .with_connect_timeout(timeout)
-                .with_keep_alive(KEEP_ALIVE_INTERVAL, KEEP_ALIVE_TIMEOUT)
+                // Replaces a connection that may be half-open.
+                .with_keep_alive(KEEP_ALIVE_INTERVAL, 2 * probe_timeout(timeout))
                 // etcd closes a connection that is pinged while no request is in flight.
                 .with_keep_alive_while_idle(false)
                 .with_require_leader(true);

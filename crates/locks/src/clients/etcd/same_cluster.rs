@@ -6,8 +6,6 @@ use tokio::time::{self, Duration};
 
 /// How often the members are compared.
 pub(super) const CHECK_INTERVAL: Duration = Duration::from_secs(10);
-/// The longest wait for the answer of one member.
-const PROBE_TIMEOUT: Duration = Duration::from_secs(1);
 /// Why such endpoints cannot be used, and what to do.
 pub(super) const SEPARATE_CLUSTERS: &str = "the endpoints hold different data, so two endpoints could grant the \
     same lock at once. List only members of one cluster, as shown by `etcdctl member list`";
@@ -23,15 +21,15 @@ fn is_other_cluster((cluster, revision): ClusterRevision, next: ClusterRevision)
     next.0 != cluster || next.1 < revision
 }
 
-/// Whether any members have different data. Those that do not answer are left out.
-pub(super) async fn are_separate(members: &[Client], keys: &str) -> bool {
+/// Whether any members have different data. Those that do not answer in time are left out.
+pub(super) async fn are_separate(members: &[Client], keys: &str, timeout: Duration) -> bool {
     if members.len() < 2 {
         return false;
     }
     let mut last = None;
     // The first member is queried again at the end, because it may be the one that is behind.
     for member in members.iter().chain(members.first()) {
-        let Some(current) = read_revision(member.clone(), keys).await else { continue };
+        let Some(current) = read_revision(member.clone(), keys, timeout).await else { continue };
         if last.is_some_and(|last| is_other_cluster(last, current)) {
             return true;
         }
@@ -41,9 +39,13 @@ pub(super) async fn are_separate(members: &[Client], keys: &str) -> bool {
 }
 
 /// Sends a linearizable read. `None` if the member does not reply, or returns an error.
-async fn read_revision(mut member: Client, keys: &str) -> Option<ClusterRevision> {
+async fn read_revision(
+    mut member: Client,
+    keys: &str,
+    timeout: Duration,
+) -> Option<ClusterRevision> {
     let request = member.get(keys, Some(GetOptions::new().with_count_only()));
-    let response = time::timeout(PROBE_TIMEOUT, request).await.ok()?.ok()?;
+    let response = time::timeout(timeout, request).await.ok()?.ok()?;
     response.header().map(|header| (header.cluster_id(), header.revision()))
 }
 

@@ -17,9 +17,9 @@ use tokio::{
 };
 
 use super::{
-    errors,
+    RESEND_AFTER, errors,
     options::Login,
-    quota, same_cluster,
+    probe_timeout, quota, same_cluster,
     tls::{self, MemberAddress},
 };
 use crate::clients::{
@@ -30,8 +30,6 @@ use crate::clients::{
 pub(super) const KEYS: &str = "locklab/";
 /// How much later than another member the present one may answer, and still be used.
 const GRACE: Duration = Duration::from_millis(200);
-/// The probe timeout. A member that has lost its leader may have dropped the request.
-const PROBE_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// Where commands go.
 #[derive(Debug, Clone, Copy)]
@@ -96,12 +94,14 @@ impl Supervisor {
 
     /// Periodically checks that all members belong to one cluster. Never returns.
     async fn watch_cluster_identity(&self) {
+        let compare =
+            || same_cluster::are_separate(&self.members, KEYS, probe_timeout(self.timeout));
         loop {
-            let mut are_separate = same_cluster::are_separate(&self.members, KEYS).await;
+            let mut are_separate = compare().await;
             if are_separate {
                 // Once is no proof: a member whose process has paused may answer with old data
                 // (etcd 20418).
-                are_separate = same_cluster::are_separate(&self.members, KEYS).await;
+                are_separate = compare().await;
             }
             if self.are_separate.swap(are_separate, Ordering::Relaxed) != are_separate {
                 self.client_state.needs_full_check.store(true, Ordering::Relaxed);
@@ -152,7 +152,7 @@ impl Supervisor {
         let mut preferred = current;
         let mut other = None;
         let mut last_error = None;
-        let mut until = Instant::now() + PROBE_TIMEOUT.min(self.timeout);
+        let mut until = Instant::now() + probe_timeout(self.timeout).min(self.timeout);
         while let Ok(Some((member, probe_result))) = time::timeout_at(until, probes.next()).await {
             match probe_result {
                 MemberProbe::Unreachable(why) => {
@@ -205,7 +205,7 @@ impl Supervisor {
                 let put = put.clone();
                 in_flight.push(async move { client.txn(put).await });
                 // A member that has just got another leader may have lost the question.
-                if let Ok(Some(response)) = backend_timeout(PROBE_TIMEOUT, in_flight.next()).await {
+                if let Ok(Some(response)) = backend_timeout(RESEND_AFTER, in_flight.next()).await {
                     break response;
                 }
             };
