@@ -20,8 +20,10 @@ use locklab_locks::token::OwnerToken;
 const PROGRAM: &str = "java";
 /// The class of the server.
 const CLASS: &str = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
-/// ZooKeeper's unit of time, in ms. A session lasts for 2 to 20 of them.
+/// ZooKeeper's unit of time, in ms. A session lasts for at least 2 of them.
 const TICK_TIME: u32 = 500;
+/// The longest session, in ms, as with ZooKeeper's default tick. The shorter tick would lower it.
+const SESSION_TIMEOUT_MAX: u32 = 40_000;
 /// The settings of Logback, the logger in Apache's release. Without them, it logs every request.
 const LOGBACK: &str = r#"<configuration>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
@@ -100,6 +102,7 @@ async fn spawn(
     // busy. Old logs are all that purchases leave behind, and are deleted every hour.
     let lines = format!(
         "tickTime={TICK_TIME}\n\
+         maxSessionTimeout={SESSION_TIMEOUT_MAX}\n\
          initLimit=60\n\
          syncLimit=10\n\
          dataDir={}\n\

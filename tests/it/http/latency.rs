@@ -94,6 +94,13 @@ async fn longer_timeout_tolerates_a_slow_etcd() {
     assert_longer_timeout_tolerates("etcd", "--etcd-timeout=30s", "2500ms").await;
 }
 
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn longer_session_tolerates_a_slow_zookeeper() {
+    assert_longer_timeout_tolerates("zookeeper", "--zookeeper-session-timeout=40s", "2s").await;
+}
+
 /// The lease is three round trips old at its release, but only two have passed since its grant.
 #[tokio::test]
 async fn share_of_the_ttl_includes_the_acquire() {
