@@ -6,6 +6,7 @@ use serde_json::json;
 use tokio::time::{Duration, Instant};
 
 use crate::support::{
+    backends::Backends,
     binary::{command, expect_report, measured, text, usage_error},
     cpu_budget::{Share, reserve},
     locklab_server::Server,
@@ -99,6 +100,27 @@ async fn longer_timeout_tolerates_a_slow_etcd() {
 #[cfg(feature = "slow-tests")]
 async fn longer_session_tolerates_a_slow_zookeeper() {
     assert_longer_timeout_tolerates("zookeeper", "--zookeeper-session-timeout=40s", "2s").await;
+}
+
+#[tokio::test]
+async fn pool_timeout_names_the_latency() {
+    let backends = Backends::with_postgres().await;
+    let server = backends.server(&["--latency=0", "--postgres-pool-size=1"]);
+    server.reset_each(&["p", "q"], 1).await;
+    let holder = server.hold("/purchase?product=p&lock=postgres-row&wait=60s", "work").await;
+    server.post("/latency?postgres=1s&for=5m").await.with_status(200);
+    until("the latency is published", async || {
+        total(&server.get("/metrics").await.text, GAUGE) == 1.0
+    })
+    .await;
+
+    let reply = server.post("/purchase?product=q&lock=postgres-row&wait=300ms").await;
+    let words = "the connection pool is exhausted. Locklab added 1s of latency";
+    assert!(reply.text.contains(words), "{}", reply.text);
+
+    server.post("/latency?postgres=0&for=0").await.with_status(200);
+    server.end_pauses();
+    holder.reply().await.assert_outcome("sold");
 }
 
 /// The lease is three round trips old at its release, but only two have passed since its grant.
