@@ -182,6 +182,7 @@ correct! {
     refusing_by_error_passes: "refuses_by_error",
     exhaustive_a_presence_key_passes: "presence_key",
     probing_for_cluster_and_sentinel_passes: "probes_deployment",
+    subscribing_in_a_transaction_passes: "probes_permissions",
     exhaustive_a_longer_second_acquire_passes: "longer_second_acquire",
     exhaustive_repairing_a_missing_ttl_passes: "waiters_repair_ttl",
     exhaustive_renewing_by_token_passes: "renews",
