@@ -44,3 +44,17 @@ async fn a_lease_that_expires_before_its_grant_blames_the_ttl() {
     assert!(reply.text.contains("Send a longer ttl"), "{}", reply.text);
     server.post("/purchase?product=p&lock=safe&ttl=60s").await.assert_outcome("sold");
 }
+
+/// A longer TTL alone may not help, because the session also limits the lease.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_late_grant_names_the_session_timeout_of_zookeeper() {
+    let flags = ["--embed=redis,zookeeper", "--latency=0"];
+    let server = Server::start_async(&flags).await;
+    server.reset("p", 1).await;
+    server.post("/latency?zookeeper=200ms&for=5m").await.with_status(200);
+    let reply =
+        server.post("/purchase?product=p&lock=zookeeper&ttl=100ms").await.assert_outcome("busy");
+    assert!(reply.text.contains("two thirds of --zookeeper-session-timeout"), "{}", reply.text);
+}

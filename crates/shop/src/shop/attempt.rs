@@ -14,6 +14,7 @@ use crate::{
     },
     product::Product,
     stock::ledger::Generation,
+    strategy::server::Backend,
     strategy_key::StrategyKey,
 };
 use locklab_locks::{
@@ -152,6 +153,17 @@ impl NewLease {
     }
 }
 
+/// The error for a lease that expired before its grant arrived.
+fn late_grant(backend: Backend) -> BackendError {
+    let session_limit = match backend {
+        Backend::ZooKeeper => ". A lease lasts at most two thirds of --zookeeper-session-timeout",
+        _ => "",
+    };
+    let cause =
+        format!("the lease expired before it was granted. Send a longer ttl{session_limit}");
+    BackendError::Contended { backend: backend.into(), cause: cause.into() }
+}
+
 impl LastAttempt {
     /// Takes the reply to an attempt, and returns its lease. After `Ok(None)`, the order may retry.
     fn update(
@@ -168,9 +180,7 @@ impl LastAttempt {
             Ok(Acquired::Outvoted { votes, .. }) => Self { votes: Some(votes), contention: None },
             // Not for a cart, where a failure would rule out the retry of all its locks.
             Ok(Acquired::Late) if order.items.len() == 1 => {
-                let backend = strategy.row().backend.into();
-                let cause = "the lease expired before it was granted. Send a longer ttl".into();
-                Self { votes: None, contention: Some(BackendError::Contended { backend, cause }) }
+                Self { votes: None, contention: Some(late_grant(strategy.row().backend)) }
             }
             Ok(Acquired::Busy | Acquired::Late) => Self::default(),
             Err(error @ BackendError::Contended { .. }) => {
