@@ -9,13 +9,14 @@ import exec from 'k6/execution';
 import { Counter } from 'k6/metrics';
 
 import { isKept, isProductLost, makeOrder, purchase, readLedgers, reset } from './lib/client.js';
-import { seconds, serverDuration, text, wholeNumber } from './lib/config.js';
+import { seconds, text, wholeNumber } from './lib/config.js';
 import { guarded } from './lib/errors.js';
 import { statistic } from './lib/facts.js';
 import { registerOptions } from './lib/load-flags.js';
 import {
   allOf, countLedger, countPurchase, countVu, everyVu, ledgerThresholds, reportOnly,
 } from './lib/metrics.js';
+import { readParameters } from './lib/parameters.js';
 import { uniqueProduct } from './lib/products.js';
 import { runOptions } from './lib/run.js';
 import { requireStrategy } from './lib/strategies.js';
@@ -29,9 +30,7 @@ const DURATION_S = seconds('DURATION', '30s');
 // The server has to remember each purchase for so long, which takes memory.
 if (DURATION_S > 600) throw new Error(`DURATION must be at most 10m, not ${DURATION_S} s`);
 const STOCK = wholeNumber('STOCK', 1e6, 1, 1e9);
-const ORDER = makeOrder({
-  lock_strategy: LOCK, delay: serverDuration('DELAY'), ttl: serverDuration('TTL'), retry: 'notify',
-});
+const ORDER = makeOrder({ lock_strategy: LOCK, ...readParameters({ retry: 'notify' }) });
 /** How long a buyer waits who was told that nothing can be sold, or said, now. */
 const AGAIN_S = 0.1;
 

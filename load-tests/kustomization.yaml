@@ -44,6 +44,7 @@ configMapGenerator:
       - lib/load-flags.js
       - lib/metrics.js
       - lib/mistakes.js
+      - lib/parameters.js
       - lib/paths.js
       - lib/placeholders.js
       - lib/policies.js

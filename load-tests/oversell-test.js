@@ -1,13 +1,13 @@
 // The race: every buyer wants the scarce item at the same instant, once. Which units were really
 // sold is read from the server's ledger, because lost updates hide an oversell from the stock.
 
-import { makeOrder, patience, purchaseConcurrently } from './lib/client.js';
-import { milliseconds, oneOf, serverDuration, text, wholeNumber } from './lib/config.js';
+import { makeOrder, purchaseConcurrently } from './lib/client.js';
+import { text, wholeNumber } from './lib/config.js';
 import { guarded } from './lib/errors.js';
 import { registerOptions } from './lib/load-flags.js';
 import { allOf, countPurchase, everyVu, reportOnly } from './lib/metrics.js';
 import { MISTAKES, chosenMistake, countMistakes, countRecordedOverlaps, requireMistake } from './lib/mistakes.js';
-import { POLICIES } from './lib/policies.js';
+import { readParameters, readRetry } from './lib/parameters.js';
 import { closeProducts, openProducts, ownStock, productThresholds, requireCommonProduct } from './lib/products.js';
 import { CLIENTS_MAX, joinRace, raceLoad, raceStart, requireRaceLoad } from './lib/race-load.js';
 import { overlapThresholds, summaryOfRace } from './lib/race-summary.js';
@@ -20,15 +20,10 @@ const VUS = wholeNumber('VUS', 50, 2, CLIENTS_MAX);
 const STOCK = ownStock(1);
 // Without a lock, the work takes so long that others read the stock meanwhile, however slowly the
 // buyers come: it is to oversell each time.
-const DELAY = serverDuration('DELAY', LOCK === 'none' ? '250ms' : MISTAKES[MISTAKE]?.delay);
-const RETRY = oneOf('RETRY', POLICIES, MISTAKES[MISTAKE]?.retry ?? 'none');
-const RETRYING = RETRY === 'none' ? {} : {
-  retry: RETRY,
-  ...patience({
-    waitMs: milliseconds('WAIT', '30s'), baseMs: milliseconds('BASE', '5ms'), capMs: milliseconds('CAP', '100ms'),
-  }),
-};
-const ORDER = makeOrder({ lock_strategy: LOCK, mistake: MISTAKE, delay: DELAY, ttl: serverDuration('TTL'), ...RETRYING });
+const DELAY = LOCK === 'none' ? '250ms' : MISTAKES[MISTAKE]?.delay;
+const RETRY = readRetry(MISTAKES[MISTAKE]);
+const BACKOFF = RETRY === 'none' ? {} : { wait: '30s', base: '5ms', cap: '100ms' };
+const ORDER = makeOrder({ lock_strategy: LOCK, mistake: MISTAKE, ...readParameters({ delay: DELAY, ...BACKOFF }, RETRY) });
 
 export const options = {
   ...runOptions(1),

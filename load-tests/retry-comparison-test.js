@@ -10,8 +10,8 @@
 import exec from 'k6/execution';
 import { Counter } from 'k6/metrics';
 
-import { makeOrder, patience, purchase, readLedgers, reset } from './lib/client.js';
-import { milliseconds, seconds, someOf, text, wholeNumber } from './lib/config.js';
+import { makeOrder, purchase, readLedgers, reset } from './lib/client.js';
+import { seconds, someOf, text, wholeNumber } from './lib/config.js';
 import * as column from './lib/columns.js';
 import { guarded } from './lib/errors.js';
 import { statistic } from './lib/facts.js';
@@ -20,9 +20,11 @@ import { registerOptions } from './lib/load-flags.js';
 import {
   allOf, countLedger, countPurchase, ledgerThresholds, openLoadThresholds, reportOnly, series,
 } from './lib/metrics.js';
+import { readParameters } from './lib/parameters.js';
 import { POLICIES as ALL } from './lib/policies.js';
 import { uniqueProduct } from './lib/products.js';
 import { runOptions } from './lib/run.js';
+import { millisecondsOf } from './lib/settings.js';
 import { requireStrategy } from './lib/strategies.js';
 import { summaryOfMany } from './lib/summary.js';
 import { cellOf, counted } from './lib/text.js';
@@ -32,10 +34,9 @@ const LOCK = text('LOCK', 'safe');
 const POLICIES = someOf('POLICIES', ALL) || ALL;
 const RATE = wholeNumber('RATE', 20, LEAST_RATE, 10000);
 const DURATION_S = seconds('DURATION', '10s');
-const DELAY_MS = milliseconds('DELAY', '10ms');
-const WAIT_MS = milliseconds('WAIT', '2s');
-const BASE_MS = milliseconds('BASE', '20ms');
-const CAP_MS = milliseconds('CAP', '400ms');
+const PARAMETERS = readParameters({ delay: '10ms', wait: '2s', base: '20ms', cap: '400ms' }, POLICIES[0]);
+const DELAY_MS = millisecondsOf('delay', PARAMETERS.delay);
+const WAIT_MS = millisecondsOf('wait', PARAMETERS.wait);
 const STOCK = wholeNumber('STOCK', 1e6, 1, 1e9);
 const HERD = herdOf(RATE);
 const IDEAL_FAIRNESS = 3 * (HERD - 1) / (2 * (2 * HERD - 1));
@@ -46,12 +47,7 @@ const waitSquares = new Counter('wait_squares');
 
 const ORDERS = {};
 POLICIES.forEach((retry) => {
-  ORDERS[retry] = makeOrder({
-    lock_strategy: LOCK,
-    retry,
-    delay: `${DELAY_MS}ms`,
-    ...patience({ waitMs: WAIT_MS, baseMs: BASE_MS, capMs: CAP_MS }),
-  });
+  ORDERS[retry] = makeOrder({ lock_strategy: LOCK, ...PARAMETERS, retry });
 });
 
 export const options = {

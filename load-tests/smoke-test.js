@@ -3,13 +3,14 @@
 import { check } from 'k6';
 
 import { makeOrder, purchase, readLedgers, reset } from './lib/client.js';
-import { serverDuration, wholeNumber } from './lib/config.js';
+import { wholeNumber } from './lib/config.js';
 import * as column from './lib/columns.js';
 import { guarded } from './lib/errors.js';
 import { registerOptions } from './lib/load-flags.js';
 import {
   allOf, countJudged, countLedger, countPurchase, reportOnly, series,
 } from './lib/metrics.js';
+import { readParameters } from './lib/parameters.js';
 import { uniqueProduct } from './lib/products.js';
 import { runOptions } from './lib/run.js';
 import { chosenLocks, requireStrategies, skippedOf } from './lib/strategies.js';
@@ -18,7 +19,7 @@ import { counted } from './lib/text.js';
 
 const LOCKS = chosenLocks();
 const STOCK = wholeNumber('STOCK', 1, 0, 1e9);
-const WAYS = { delay: serverDuration('DELAY'), ttl: serverDuration('TTL') };
+const WAYS = readParameters();
 const ORDERS = Object.fromEntries(LOCKS.map((lock) => [lock, makeOrder({ lock_strategy: lock, ...WAYS })]));
 
 export const options = {

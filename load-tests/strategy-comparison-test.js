@@ -3,8 +3,8 @@
 
 import exec from 'k6/execution';
 
-import { makeOrder, patience, purchase, readLedgers, reset } from './lib/client.js';
-import { milliseconds, oneOf, seconds, wholeNumber } from './lib/config.js';
+import { makeOrder, purchase, readLedgers, reset } from './lib/client.js';
+import { seconds, wholeNumber } from './lib/config.js';
 import * as column from './lib/columns.js';
 import { guarded } from './lib/errors.js';
 import { statistic } from './lib/facts.js';
@@ -14,9 +14,10 @@ import {
   allOf, countJudged, countLedger, countPromise, countPurchase, openLoadThresholds, reportOnly,
   series,
 } from './lib/metrics.js';
-import { POLICIES } from './lib/policies.js';
+import { readParameters } from './lib/parameters.js';
 import { uniqueProduct } from './lib/products.js';
 import { runOptions } from './lib/run.js';
+import { millisecondsOf } from './lib/settings.js';
 import { chosenLocks, promisesExact, requireStrategies, skippedOf } from './lib/strategies.js';
 import { summaryOfMany } from './lib/summary.js';
 import { counted } from './lib/text.js';
@@ -27,25 +28,14 @@ const LOCKS = chosenLocks();
 const RATE = wholeNumber('RATE', 40, LEAST_RATE, 10000);
 // Short, for there are many of them: six herds each.
 const DURATION_S = seconds('DURATION', '3s');
-const DELAY_MS = milliseconds('DELAY', '5ms');
-const TTL_MS = milliseconds('TTL', '5s');
-const WAIT_MS = milliseconds('WAIT', '2s');
-const RETRY = oneOf('RETRY', POLICIES, 'jitter');
-const BASE_MS = milliseconds('BASE', '5ms');
-const CAP_MS = milliseconds('CAP', '100ms');
+const PARAMETERS = readParameters({ delay: '5ms', ttl: '5s', retry: 'jitter', wait: '2s', base: '5ms', cap: '100ms' });
+const [DELAY_MS, TTL_MS, WAIT_MS] = ['delay', 'ttl', 'wait'].map((name) => millisecondsOf(name, PARAMETERS[name]));
 // Scarce, so that lost updates become oversold units; enough to last for nine tenths of the run.
 const STOCK = wholeNumber('STOCK', Math.ceil(0.9 * RATE * DURATION_S), 1, 1e9);
 
 const ORDERS = {};
 LOCKS.forEach((lock) => {
-  ORDERS[lock] = makeOrder({
-    lock_strategy: lock,
-    retry: RETRY,
-    // In text, because the server takes a bare number of delay for microseconds.
-    delay: `${DELAY_MS}ms`,
-    ttl: `${TTL_MS}ms`,
-    ...patience({ waitMs: WAIT_MS, baseMs: BASE_MS, capMs: CAP_MS }),
-  });
+  ORDERS[lock] = makeOrder({ lock_strategy: lock, ...PARAMETERS });
 });
 
 export const options = {
@@ -136,7 +126,7 @@ export function handleSummary(data) {
   const untried = LOCKS.filter(hadNoTurn);
   return summaryOfMany(data, {
     experiment: `strategy-comparison-test: ${RATE} purchases/s in bursts of ${herdOf(RATE)} ` +
-      `for ${DURATION_S} s each, ${STOCK} in stock, work ${DELAY_MS} ms, retry=${RETRY}`,
+      `for ${DURATION_S} s each, ${STOCK} in stock, work ${DELAY_MS} ms, retry=${PARAMETERS.retry}`,
     tag: 'lock',
     values: LOCKS,
     row: (_, lock) => strategies.find(({ name }) => name === lock),

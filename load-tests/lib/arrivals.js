@@ -4,10 +4,10 @@ import exec from 'k6/execution';
 import { Gauge } from 'k6/metrics';
 
 import { makeOrder, purchase } from './client.js';
-import { PRODUCT, oneOf, serverDuration, text, wholeNumber } from './config.js';
+import { PRODUCT, text, wholeNumber } from './config.js';
 import { factsOf } from './facts.js';
 import { countPurchase } from './metrics.js';
-import { POLICIES } from './policies.js';
+import { readParameters } from './parameters.js';
 import { closeProducts, openProducts, ownStock, productNotes, productThresholds } from './products.js';
 import { startIn } from './start.js';
 import { requireStrategy } from './strategies.js';
@@ -16,12 +16,7 @@ import { counted } from './text.js';
 export const LOCK = text('LOCK', 'safe');
 
 const STOCK = ownStock(1e6);
-const MEMBERS = {
-  lock_strategy: LOCK,
-  delay: serverDuration('DELAY'),
-  ttl: serverDuration('TTL'),
-  retry: oneOf('RETRY', POLICIES, 'none'),
-};
+const MEMBERS = { lock_strategy: LOCK, ...readParameters() };
 
 /** Purchases per second that are offered now. */
 const arrivalRate = new Gauge('arrival_rate');

@@ -19,7 +19,7 @@ const recorded = new Map();
  * @param {string | number} duration
  * @returns {number}
  */
-function millisecondsOf(name, duration) {
+export function millisecondsOf(name, duration) {
   const [, number, unit] = /^([\d.]+)(\D*)$/.exec(String(duration));
   return Math.round(number * UNITS_US[unit || DEFAULT_UNITS[name.toUpperCase()]]) / 1e3;
 }

@@ -88,7 +88,8 @@ async fn every_script_states_what_the_server_received() {
     let _cpu = reserve(Share::Core).await;
     let load = ["DURATION=1s", "RATE=3", "SPIKE_RATE=3", "MAX_RATE=20", "PRODUCTS=1", "VUS=3"];
     let others = ["PAIRS=1", "CRASHES=1", "LOCKS=safe", "POLICIES=none,fifo"];
-    let variables = [&load[..], &others, &["TTL=1300ms", "DELAY=3s", "WAIT=700ms"]].concat();
+    let parameters = ["TTL=1300ms", "DELAY=3s", "WAIT=700ms", "BASE=7ms", "CAP=70ms"];
+    let variables = [&load[..], &others, &parameters].concat();
     let scripts = files("load-tests", "js").into_iter().filter(|(_, text)| text.contains("./lib/"));
     let buys = |path: &String| path.ends_with("-test.js") && !path.contains("your-endpoint");
     for path in scripts.map(|(path, _)| path).filter(buys) {
@@ -100,6 +101,11 @@ async fn every_script_states_what_the_server_received() {
         for purchase in &purchases {
             let is_stated = settings.iter().any(|it| describes(it, purchase));
             assert!(is_stated, "{path}: {purchase} is none of {settings:?}");
+            let has_own_timing = ["crash", "deadlock", "ttl-"].iter().any(|it| path.contains(it));
+            for (name, value) in parameters.map(|it| it.split_once('=').unwrap()) {
+                let is_sent = purchase[name.to_lowercase()] == value;
+                assert!(is_sent || has_own_timing, "{path} ignores {name}: {purchase}");
+            }
         }
     }
 }

@@ -42,6 +42,7 @@ async fn bad_variables_are_rejected() {
         ("crash-test.js", "TTL=forever", "a duration such as 5ms or 2s"),
         ("failover-test.js", "DURATION=11m", "DURATION must be at most 10m"),
         ("high-load-test.js", "DURATION=0s", "a duration such as 30s or 5m"),
+        ("high-load-test.js", "WAIT=500", "a duration such as 5ms or 2s"),
         ("breakpoint-test.js", "MAX_RATE=1", "a whole number from 2 to"),
         ("spike-test.js", "SPIKE_RATE=-1", "a whole number from 1 to"),
         ("soak-test.js", "GROWTH_MB=0", "a whole number from 1 to"),
@@ -58,7 +59,7 @@ async fn ignored_variables_are_reported() {
     let _cpu = reserve(Share::Core).await;
     let stub = Stub::start(&answer()).await;
     for (script, variables, ignored) in [
-        ("oversell-test.js", &["VUS=2", "RATE=5", "WAIT=1s"][..], "RATE, WAIT"),
+        ("oversell-test.js", &["VUS=2", "RATE=5", "PAIRS=1"][..], "PAIRS, RATE"),
         ("oversell-test.js", &["VUS=2", "PRODUCT=sale", "STOCK=5", "RETRY=fixed"], "STOCK"),
         ("smoke-test.js", &["LOCKS=safe", "LOCK=none", "START_AT=1000000000"], "LOCK, START_AT"),
         ("ttl-violation-test.js", &["LOCKS=safe", "EXTENSIONS=1", "STOCK=5"], "EXTENSIONS, STOCK"),
