@@ -279,12 +279,14 @@ export function readAudit(product, lock) {
  * purchases that k6 broke off.
  */
 export function readLedgers(products, lock) {
+  const ledgers = [];
+  let unsettled = products.map((_, i) => i);
   for (let looks = 1; ; looks += 1) {
-    const stocks = readStocks(products, lock);
-    const audits = lookAtEach('audit', products, lock);
-    if (looks === 20 || stocks.every(({ sold }, i) => sold === audits[i].sold)) {
-      return stocks.map((stock, i) => ({ stock, audit: audits[i] }));
-    }
+    const stocks = readStocks(unsettled.map((i) => products[i]), lock);
+    // The server computes one audit at a time, and rejects those that queue for too long.
+    unsettled.forEach((i, n) => { ledgers[i] = { stock: stocks[n], audit: readAudit(products[i], lock) }; });
+    unsettled = unsettled.filter((i) => ledgers[i].stock.sold !== ledgers[i].audit.sold);
+    if (looks === 20 || unsettled.length === 0) return ledgers;
     sleep(0.5);
   }
 }

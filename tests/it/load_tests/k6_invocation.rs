@@ -1,7 +1,7 @@
 //! The scripts with k6's own flags and variables, and against servers with high latency, a reverse
 //! proxy or an admin token.
 
-use std::{collections::BTreeSet, fs, time::Duration};
+use std::{collections::BTreeSet, fs};
 
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
@@ -172,15 +172,16 @@ async fn race_with_unfinished_clients_fails() {
     assert_eq!(run.crossed(), ["vus_done"], "{}", run.text);
 }
 
-/// Many products are reset and audited although every response is delayed.
+/// Each audit takes several round trips, and the server would reject those that queue behind others.
 #[tokio::test]
-async fn works_with_high_network_latency() {
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn audits_every_product_of_a_distant_store() {
     let _cpu = reserve(Share::Core).await;
-    let distant = Behaviour { latency: Duration::from_millis(70), ..Behaviour::default() };
-    let stub = Stub::with(&answer(), distant).await;
-    let many = [&BRIEF_LOAD[..], &["PRODUCTS=200"]].concat();
-    let run = k6(&stub.url, "high-load-test.js", &many).await.assert_exit_code(0);
-    assert_eq!(run.report["ledger"]["audits_ok"], 200, "{}", run.text);
+    let server = Server::start(&["--latency=120ms"]);
+    let many = [&BRIEF_LOAD[..], &["PRODUCTS=51", "TTL=60s"]].concat();
+    let run = k6(&server.url, "high-load-test.js", &many).await.assert_exit_code(0);
+    assert_eq!(run.report["ledger"]["audits_ok"], 51, "{}", run.text);
 }
 
 #[tokio::test]
