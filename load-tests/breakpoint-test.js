@@ -7,13 +7,14 @@
 
 import { Counter } from 'k6/metrics';
 
-import { LOCK, busyNotes, countRate, elapsed, makeArrival, makeShop, vusFor } from './lib/arrivals.js';
+import { LOCK, busyNotes, countRate, elapsed, makeArrival, makeShop } from './lib/arrivals.js';
 import { seconds, wholeNumber } from './lib/config.js';
 import { guarded } from './lib/errors.js';
 import { factsOf, statistic, thresholdsOf } from './lib/facts.js';
 import { registerOptions } from './lib/load-flags.js';
 import { allOf, openLoadThresholds, reportOnly, series } from './lib/metrics.js';
 import { runOptions } from './lib/run.js';
+import { ARRIVALS } from './lib/schedule.js';
 import { countSchedulerWait, readScheduler, schedulerFacts, schedulerNotes } from './lib/scheduler.js';
 import { isLockBound, summaryOfOne } from './lib/summary.js';
 import { cellOf } from './lib/text.js';
@@ -24,7 +25,7 @@ const DURATION_S = seconds('DURATION', '2m');
 /** A purchase that takes longer is slow, and so many of them are a break. */
 const SLOW_MS = wholeNumber('SLOW_MS', 1000, 1, 60000);
 const SLOW_MAX = wholeNumber('SLOW_MAX', 50, 0, 1e6);
-const SHOP = makeShop();
+const SHOP = makeShop({ rate: MAX_RATE });
 const ORDER = makeArrival();
 
 const slowPurchases = new Counter('slow_purchases');
@@ -45,8 +46,8 @@ export const options = {
   scenarios: {
     arrivals: {
       executor: 'ramping-arrival-rate',
-      preAllocatedVUs: vusFor(MAX_RATE),
-      stages: [{ target: MAX_RATE, duration: `${DURATION_S}s` }],
+      preAllocatedVUs: SHOP.schedule.vus,
+      stages: [{ target: SHOP.schedule.iterationRate(MAX_RATE), duration: `${DURATION_S}s` }],
     },
   },
   thresholds: {
@@ -69,6 +70,7 @@ export function setup() {
 }
 
 export default guarded(function buy({ products }) {
+  if (SHOP.schedule.skips()) return;
   const rate = MAX_RATE * Math.min(1, elapsed() / DURATION_S);
   countRate(rate);
   const { outcome, latency_ms: latency } = SHOP.buy(ORDER, products);
@@ -103,6 +105,7 @@ export function handleSummary(data) {
     experiment: `breakpoint-test: up to ${MAX_RATE} purchases/s within ${DURATION_S} s, ` +
       `${SHOP.about}`,
     lock: LOCK,
+    arrivals: ARRIVALS,
     facts: { broke, broke_by: why, reached_rate: rate, offered_rate: offered, lock_bound: lockBound, ...scheduler },
     more: [
       [],
@@ -115,7 +118,7 @@ export function handleSummary(data) {
       ...(broke ? ['This test is expected to end with a break. k6 checks every 2 s, so it may have begun earlier.'] : []),
       ...schedulerNotes(data.metrics),
       ...busyNotes(data),
-      ...SHOP.notes,
+      ...SHOP.notes(data, DURATION_S),
     ],
   });
 }

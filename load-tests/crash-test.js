@@ -111,6 +111,7 @@ export function handleSummary(data) {
     experiment: `crash-test: ${counted(CRASHES, 'crash', 'crashes')} at ${STEP}, TTL ${TTL_MS} ms, ` +
       `${RATE} purchases/s of background load`,
     lock: LOCK,
+    arrivals: 'even',
     facts: { step: STEP, crashes: CRASHES, recoveries: recovered, recovery_ms_max: slowest },
     passed: () => `recovered from ${counted(CRASHES, 'crash', 'crashes')}, the slowest in ` +
       `${ms(slowest, ' ms') ?? 'n/a'}; ${salesUnderLoadOf(data.metrics)}${unblocked}`,

@@ -4,13 +4,14 @@
 
 import { Gauge } from 'k6/metrics';
 
-import { LOCK, busyNotes, elapsed, makeArrival, makeShop, vusFor } from './lib/arrivals.js';
+import { LOCK, busyNotes, elapsed, makeArrival, makeShop } from './lib/arrivals.js';
 import { markUnused, seconds, wholeNumber } from './lib/config.js';
 import { guarded } from './lib/errors.js';
 import { factsOf, lockWaitShare, statistic } from './lib/facts.js';
 import { flagLoad, loadText, registerOptions } from './lib/load-flags.js';
 import { allOf, openLoadThresholds, reportOnly } from './lib/metrics.js';
 import { runOptions } from './lib/run.js';
+import { ARRIVALS, IS_POISSON } from './lib/schedule.js';
 import { countSchedulerWait, readScheduler, saturationOf, schedulerFacts, schedulerNotes } from './lib/scheduler.js';
 import { isLockBound, summaryOfOne } from './lib/summary.js';
 import { cellOf, ms } from './lib/text.js';
@@ -18,7 +19,7 @@ import { salesUnderLoadOf } from './lib/verdicts.js';
 
 const RATE = wholeNumber('RATE', 500, 1, 1e5);
 const DURATION_S = seconds('DURATION', '30s');
-const SHOP = makeShop();
+const SHOP = makeShop({ rate: RATE });
 const ORDER = makeArrival();
 
 // The latency that the thresholds allow. A slower machine than the author's may need more.
@@ -34,21 +35,21 @@ export const options = {
     // The whole rate all along: slower times would make the percentiles look better than they are.
     arrivals: {
       executor: 'constant-arrival-rate',
-      rate: RATE,
+      rate: SHOP.schedule.iterationRate(RATE),
       duration: `${DURATION_S}s`,
-      preAllocatedVUs: vusFor(RATE),
+      preAllocatedVUs: SHOP.schedule.vus,
     },
   },
   thresholds: allOf(reportOnly(), openLoadThresholds, SHOP.thresholds, {
     purchase_latency: [`p(95)<${P95_MS}`, `p(99)<${P99_MS}`],
   }),
 };
-registerOptions(options, { followsScenario: true });
+registerOptions(options, { followsScenario: true, unless: IS_POISSON && 'ARRIVALS=poisson' });
 
 /** The load that k6's flags have set, if any. */
 function closedLoop() {
   const load = flagLoad();
-  if (load) markUnused('RATE', 'DURATION', 'VUS');
+  if (load && !IS_POISSON) markUnused('ARRIVALS', 'RATE', 'DURATION', 'VUS');
   return load;
 }
 
@@ -67,6 +68,7 @@ export function setup() {
 }
 
 export default guarded(function buy({ products }) {
+  if (SHOP.schedule.skips()) return;
   SHOP.buy(ORDER, products);
   const time = elapsed();
   plannedS ??= plannedSeconds();
@@ -99,10 +101,11 @@ export function handleSummary(data) {
   return summaryOfOne(data, {
     experiment: `high-load-test: ${offered}, ${SHOP.about}`,
     lock: LOCK,
+    arrivals: load ? 'closed' : ARRIVALS,
     facts: { reached_rate: rate, sold_rate: soldRate, ...schedulerFacts(data.metrics) },
     more: [[], ['throughput', `${rate}/s`, `${load ? '' : `of ${RATE}/s offered; `}${soldRate}/s sold`]],
     passed: () => `${reached}; ${salesUnderLoadOf(data.metrics)}`,
     failed: (reasons) => `${reasons}; reached ${reached}${lockWaits}`,
-    notes: [...schedulerNotes(data.metrics), ...loopNotes, ...busyNotes(data), ...SHOP.notes],
+    notes: [...schedulerNotes(data.metrics), ...loopNotes, ...busyNotes(data), ...SHOP.notes(data, loadS)],
   });
 }

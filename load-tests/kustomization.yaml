@@ -43,6 +43,7 @@ configMapGenerator:
       - lib/junit.js
       - lib/load-flags.js
       - lib/metrics.js
+      - lib/min-sold.js
       - lib/mistakes.js
       - lib/parameters.js
       - lib/paths.js
@@ -55,6 +56,7 @@ configMapGenerator:
       - lib/run.js
       - lib/sale-rule.js
       - lib/sales-count.js
+      - lib/schedule.js
       - lib/scheduler.js
       - lib/settings.js
       - lib/start.js

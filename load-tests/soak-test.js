@@ -5,8 +5,8 @@ import { check, sleep } from 'k6';
 import exec from 'k6/execution';
 import { Counter, Gauge } from 'k6/metrics';
 
-import { LOCK, elapsed, makeArrival, makeShop, vusFor } from './lib/arrivals.js';
-import { readAudit, readMetrics } from './lib/client.js';
+import { LOCK, elapsed, makeArrival, makeShop } from './lib/arrivals.js';
+import { connect, readAudit, readMetrics } from './lib/client.js';
 import { seconds, wholeNumber } from './lib/config.js';
 import { guarded } from './lib/errors.js';
 import { statistic } from './lib/facts.js';
@@ -14,6 +14,7 @@ import { registerOptions } from './lib/load-flags.js';
 import { allOf, openLoadThresholds, reportOnly } from './lib/metrics.js';
 import { requireOneMachine } from './lib/products.js';
 import { runOptions } from './lib/run.js';
+import { ARRIVALS } from './lib/schedule.js';
 import { summaryOfOne } from './lib/summary.js';
 import { salesUnderLoadOf } from './lib/verdicts.js';
 
@@ -24,8 +25,9 @@ const GROWTH_MB = wholeNumber('GROWTH_MB', 20, 1, 1e5);
 const GROWTH_FDS = wholeNumber('GROWTH_FDS', 50, 1, 1e5);
 const LOOK_EVERY_S = Math.max(1, Math.floor(DURATION_S / 100));
 const MB = 1024 * 1024;
-// So few that their histories are full after the first third.
-const SHOP = makeShop({ products: 10 });
+// So few products that their histories are full after the first third. In a long time there is a
+// second in which nothing moves.
+const SHOP = makeShop({ rate: RATE, products: 10, overheadS: 1 });
 const ORDER = makeArrival();
 
 /**
@@ -53,10 +55,9 @@ export const options = {
   scenarios: {
     arrivals: {
       executor: 'constant-arrival-rate',
-      rate: RATE,
+      rate: SHOP.schedule.iterationRate(RATE),
       duration: `${DURATION_S}s`,
-      // In a long time there is a second in which nothing moves.
-      preAllocatedVUs: vusFor(RATE, 1),
+      preAllocatedVUs: SHOP.schedule.vus,
     },
     watch: { // one VU, which remembers what was highest
       executor: 'constant-vus', vus: 1, duration: `${DURATION_S}s`, exec: 'watch',
@@ -83,7 +84,9 @@ export function setup() {
 }
 
 export default guarded(function buy(products) {
-  SHOP.buy(ORDER, products);
+  if (!SHOP.schedule.skips()) SHOP.buy(ORDER, products);
+  // A VU that connected only for a late first purchase would look like a leak of open files.
+  else if (exec.vu.iterationInScenario === 0) connect();
 });
 
 export const watch = guarded((products) => {
@@ -121,6 +124,8 @@ export function handleSummary(data) {
   return summaryOfOne(data, {
     experiment: `soak-test: ${RATE} purchases/s for ${DURATION_S} s, ${SHOP.about}`,
     lock: LOCK,
+    arrivals: ARRIVALS,
+    notes: SHOP.notes(data, DURATION_S),
     facts,
     passed: () => `memory and open files stayed within their limits; ${salesUnderLoadOf(data.metrics)}`,
     more: [

@@ -1,13 +1,14 @@
 // A steady load, a sudden multiple of it, and the steady load again. During the spike the server may
 // refuse what it cannot take; it must get everything right, and be quick again afterwards.
 
-import { LOCK, countRate, elapsed, makeArrival, makeShop, vusFor } from './lib/arrivals.js';
+import { LOCK, countRate, elapsed, makeArrival, makeShop } from './lib/arrivals.js';
 import { seconds, wholeNumber } from './lib/config.js';
 import * as column from './lib/columns.js';
 import { guarded } from './lib/errors.js';
 import { registerOptions } from './lib/load-flags.js';
 import { allOf, openLoadThresholds, reportOnly, series } from './lib/metrics.js';
 import { runOptions } from './lib/run.js';
+import { ARRIVALS } from './lib/schedule.js';
 import { countSchedulerWait, readScheduler, saturationOf, schedulerFacts, schedulerNotes } from './lib/scheduler.js';
 import { summaryOfMany } from './lib/summary.js';
 import { salesUnderLoadOf } from './lib/verdicts.js';
@@ -19,7 +20,8 @@ const DURATION_S = seconds('DURATION', '10s');
 const P95_MS = wholeNumber('P95_MS', 500, 1, 60000);
 const EDGE_S = 1;
 
-const SHOP = makeShop();
+const SHOP = makeShop({ rate: SPIKE_RATE });
+const [STEADY, PEAK] = [RATE, SPIKE_RATE].map((rate) => SHOP.schedule.iterationRate(rate));
 const PHASES = ['before', 'spike', 'after'];
 const ORDERS = {};
 PHASES.forEach((phase) => { ORDERS[phase] = makeArrival({ phase }); });
@@ -36,14 +38,14 @@ export const options = {
   scenarios: {
     arrivals: {
       executor: 'ramping-arrival-rate',
-      startRate: RATE,
-      preAllocatedVUs: vusFor(SPIKE_RATE),
+      startRate: STEADY,
+      preAllocatedVUs: SHOP.schedule.vus,
       stages: [
-        { target: RATE, duration: `${DURATION_S}s` },
-        { target: SPIKE_RATE, duration: `${EDGE_S}s` },
-        { target: SPIKE_RATE, duration: `${DURATION_S}s` },
-        { target: RATE, duration: `${EDGE_S}s` },
-        { target: RATE, duration: `${DURATION_S}s` },
+        { target: STEADY, duration: `${DURATION_S}s` },
+        { target: PEAK, duration: `${EDGE_S}s` },
+        { target: PEAK, duration: `${DURATION_S}s` },
+        { target: STEADY, duration: `${EDGE_S}s` },
+        { target: STEADY, duration: `${DURATION_S}s` },
       ],
     },
   },
@@ -71,6 +73,7 @@ export function setup() {
 }
 
 export default guarded(function buy({ products }) {
+  if (SHOP.schedule.skips()) return;
   const phase = phaseAt(elapsed());
   countRate(phase === 'spike' ? SPIKE_RATE : RATE);
   SHOP.buy(ORDERS[phase], products);
@@ -92,8 +95,9 @@ export function handleSummary(data) {
       column.other, column.contention, column.retries, ...column.latencies,
     ],
     facts: schedulerFacts(data.metrics),
-    notes: [...schedulerNotes(data.metrics), ...SHOP.notes],
+    notes: [...schedulerNotes(data.metrics), ...SHOP.notes(data, 3 * DURATION_S + 2 * EDGE_S)],
     lock: LOCK,
+    arrivals: ARRIVALS,
     passed: () => `p95 was under ${P95_MS} ms before and after the spike${saturationOf(data.metrics)}; ` +
       salesUnderLoadOf(data.metrics) +
       `${SPIKE_RATE > RATE ? '' : '; there was no spike, because SPIKE_RATE is not above RATE'}`,

@@ -1,17 +1,21 @@
 // What the scripts have in common that offer purchases at a rate, over several products.
 
 import exec from 'k6/execution';
-import { Gauge } from 'k6/metrics';
+import { Counter, Gauge } from 'k6/metrics';
 
 import { makeOrder, purchase } from './client.js';
 import { PRODUCT, text, wholeNumber } from './config.js';
-import { factsOf } from './facts.js';
+import { factsOf, statistic } from './facts.js';
+import { flagLoad } from './load-flags.js';
 import { countPurchase } from './metrics.js';
+import { countSoldShare, minSoldThresholds } from './min-sold.js';
 import { readParameters } from './parameters.js';
 import { closeProducts, openProducts, ownStock, productNotes, productThresholds } from './products.js';
+import { IS_POISSON, Schedule } from './schedule.js';
+import { millisecondsOf } from './settings.js';
 import { startIn } from './start.js';
 import { requireStrategy } from './strategies.js';
-import { counted } from './text.js';
+import { counted, percent } from './text.js';
 
 export const LOCK = text('LOCK', 'safe');
 
@@ -20,42 +24,49 @@ const MEMBERS = { lock_strategy: LOCK, ...readParameters() };
 
 /** Purchases per second that are offered now. */
 const arrivalRate = new Gauge('arrival_rate');
+/** The hold times of all purchases, added up. */
+const holdSum = new Counter('hold_sum');
+
+/** From this share of the time, independent clients would often find a product busy. */
+const BUSY_MIN = 0.2;
 
 export function makeArrival(tags) {
   return makeOrder(MEMBERS, tags);
 }
 
 /**
- * All VUs are made beforehand, since making one during the run disturbs what is measured. The default
- * carries the rate up to so many seconds a purchase; beyond that arrivals are dropped: a failed run.
+ * Several products, to measure a lock and not one hot row. `open` is for setup.
+ * @param {{rate: number, products?: number, overheadS?: number}} load As for `Schedule`, with the default of PRODUCTS.
  */
-export function vusFor(rate, purchaseS = 0.2) {
-  return wholeNumber('VUS', Math.max(10, Math.ceil(rate * purchaseS)), 1, 10000);
-}
-
-/** Several products, to measure a lock and not one hot row. `open` is for setup. */
-export function makeShop({ products } = { products: 100 }) {
+export function makeShop({ rate, products = 100, overheadS = 0.2 }) {
   const count = wholeNumber('PRODUCTS', products, 1, 1000);
+  const workS = millisecondsOf('delay', MEMBERS.delay ?? 0) / 1000;
+  const schedule = new Schedule({ rate, products: count, workS, overheadS });
   return {
     count,
+    schedule,
     about: `${counted(count, 'product')} ` +
       `${PRODUCT ? `of ${PRODUCT}` : `with ${counted(STOCK, 'unit')} each`}`,
-    // Buyers who are all turned away are decided too, and leave an exact ledger.
-    thresholds: productThresholds(count, { units_sold: ['count>0'] }),
-    notes: productNotes(count, LOCK),
+    thresholds: {
+      // Buyers who are all turned away are decided too, and leave an exact ledger.
+      ...productThresholds(count, { units_sold: ['count>0'] }),
+      ...minSoldThresholds,
+      // Every iteration may have been skipped.
+      ...(IS_POISSON ? { purchases: ['count>0'] } : {}),
+    },
+    notes: (data, loadS) => [...evenNotes(data, count, loadS), ...schedule.notes(), ...productNotes(count, LOCK)],
     open() {
       requireStrategy(LOCK);
       const names = openProducts(count, STOCK, LOCK);
       startIn(0);
       return names;
     },
-    /** Buys from the products in turn, not at random: each gets the same load in each run. */
     buy(order, names) {
-      const turn = exec.scenario.iterationInTest;
-      // Every round begins one product later. Each of several machines would otherwise always get the
-      // same ones: of two machines, one has the even turns.
-      const receipt = purchase(order, names[(turn + Math.floor(turn / count)) % count]);
+      const product = names[schedule.product()];
+      const receipt = purchase(order, product);
       countPurchase(order, receipt);
+      countSoldShare(receipt.outcome, { product, lock: LOCK, stock: STOCK });
+      if (receipt.hold_ms > 0) holdSum.add(receipt.hold_ms);
       return receipt;
     },
     /** Reads every ledger. */
@@ -63,6 +74,27 @@ export function makeShop({ products } = { products: 100 }) {
       closeProducts(names, LOCK, order.tags);
     },
   };
+}
+
+/**
+ * Independent clients find a product busy for the share of the time in which it is busy. Even arrivals need not.
+ * @param {object} data The argument of `handleSummary`.
+ * @param {number} products
+ * @param {number} loadS The planned length of the load.
+ * @returns {string[]}
+ */
+function evenNotes({ metrics, state }, products, loadS) {
+  if (IS_POISSON || flagLoad()) return [];
+  const { decided, contention, retries, outcomes } = factsOf(metrics);
+  const loadMs = Math.min(1000 * loadS, state.testRunDurationMs);
+  const busy = Math.min(1, statistic(metrics, 'hold_sum', {}, 'count') / products / loadMs);
+  // Without a lock, a collision is a retry or a conflict.
+  const collided = contention ?? (retries + outcomes.conflict) / decided;
+  if (!(busy >= BUSY_MIN && collided < busy / 2)) return [];
+  return [
+    `Even arrivals hide contention: each product was busy for ${percent(busy)} of the time, but few clients collided.`,
+    'Independent clients collide more often, and have a higher p99. To send those, set ARRIVALS=poisson.',
+  ];
 }
 
 /** Buyers who are turned away at once say nothing of how long the others wait: no lock breaks by them. */

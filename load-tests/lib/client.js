@@ -209,6 +209,17 @@ export function isProductLost(product, lock) {
   return isUnknownProduct(http.get(`${BASE_URL}/stock${productPath(product, lock)}`, params('stock')));
 }
 
+/**
+ * @param {string} product
+ * @param {string} lock
+ * @returns {boolean} False also if the server cannot say now.
+ */
+export function isSoldOut(product, lock) {
+  const how = { ...params('stock'), responseCallback: null };
+  const response = http.get(`${BASE_URL}/stock${productPath(product, lock)}`, how);
+  return response.status === 200 && response.json('stock') <= 0;
+}
+
 function isUnknownProduct(response) {
   return response.status === 404 && problemOf(response).kind === 'unknown-product';
 }
@@ -240,7 +251,7 @@ function problemOf(response) {
 /** One by one: k6 then builds no object from the whole body, which costs more. */
 function decided(response) {
   const receipt = {};
-  ['outcome', 'retries', 'contended', 'wait_ms', 'ttl_violated', 'stock_after', 'degraded'].forEach((member) => {
+  ['outcome', 'retries', 'contended', 'wait_ms', 'hold_ms', 'ttl_violated', 'degraded'].forEach((member) => {
     receipt[member] = response.json(member);
   });
   if (typeof receipt.outcome !== 'string') {

@@ -14,11 +14,11 @@ export function withoutSecrets(url) {
 
 /** The variables that only some scripts use. The environment has others, which are not meant for k6. */
 const VARIABLES = [
-  'BASE', 'BODY', 'CAP', 'COUNT_FIELD', 'COUNT_HEADERS', 'COUNT_URL', 'CRASHES', 'DELAY', 'DURATION',
-  'EXTENSIONS', 'GROWTH_FDS', 'GROWTH_MB', 'HEADERS', 'LOCK', 'LOCKS', 'MAX_RATE', 'METHOD', 'MISTAKE', 'ORDER',
-  'P95_MS', 'P99_MS', 'PAIRS', 'POLICIES', 'PRODUCT', 'PRODUCTS', 'RATE', 'REJECTED_STATUS', 'RETRY',
-  'SETTLE', 'SLACK', 'SLOW_MAX', 'SLOW_MS', 'SOLD_BODY', 'SOLD_LOCATION', 'SOLD_STATUS', 'SPIKE_RATE',
-  'START_AT', 'STEP', 'STOCK', 'TTL', 'URL', 'USERS_FILE', 'VUS', 'WAIT', 'WARMUP_PATH',
+  'ARRIVALS', 'BASE', 'BODY', 'CAP', 'COUNT_FIELD', 'COUNT_HEADERS', 'COUNT_URL', 'CRASHES', 'DELAY', 'DURATION',
+  'EXTENSIONS', 'GROWTH_FDS', 'GROWTH_MB', 'HEADERS', 'LOCK', 'LOCKS', 'MAX_RATE', 'METHOD', 'MIN_SOLD',
+  'MISTAKE', 'ORDER', 'P95_MS', 'P99_MS', 'PAIRS', 'POLICIES', 'PRODUCT', 'PRODUCTS', 'RATE',
+  'REJECTED_STATUS', 'RETRY', 'SETTLE', 'SLACK', 'SLOW_MAX', 'SLOW_MS', 'SOLD_BODY', 'SOLD_LOCATION', 'SOLD_STATUS',
+  'SPIKE_RATE', 'START_AT', 'STEP', 'STOCK', 'TTL', 'URL', 'USERS_FILE', 'VUS', 'WAIT', 'WARMUP_PATH',
 ];
 const used = new Set();
 
@@ -65,6 +65,18 @@ export function wholeNumber(name, fallback, min, max) {
   const number = Number(setting(name, String(fallback), /^\d+(e\d)?$/, valid));
   if (number < min || number > max) refuse(name, valid);
   return number;
+}
+
+/**
+ * @param {string} name
+ * @returns {number | undefined} A ratio. The sign is required, because 0.99 could mean either.
+ */
+export function percentage(name) {
+  const valid = 'a percentage up to 100%, such as 99% or 99.9%';
+  const value = setting(name, undefined, /^\d+(\.\d+)?%$/, valid);
+  const ratio = value && Number(value.replace('%', 'e-2'));
+  if (ratio > 1) refuse(name, valid);
+  return ratio;
 }
 
 /** A duration of whole seconds or minutes, in seconds. */

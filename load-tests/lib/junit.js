@@ -34,7 +34,8 @@ export function junitOf({ report, table }) {
   ].join(' ');
   const { run_id, grafana_url, base_url, settings, added_latency: added } = report;
   const latency = added.length > 0 ? { added_latency: latencyInWords(added) } : {};
-  const properties = Object.entries({ run_id, grafana_url, base_url, ...settingsInWords(settings), ...latency })
+  const arrivals = report.arrivals ? { arrivals: report.arrivals } : {};
+  const properties = Object.entries({ run_id, grafana_url, base_url, ...arrivals, ...settingsInWords(settings), ...latency })
     .map(([name, value]) => `      <property name="${name}" value="${xml(value)}"/>`);
   return `<?xml version="1.0" encoding="UTF-8"?>
 <testsuites ${counts}>

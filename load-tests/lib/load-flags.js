@@ -13,9 +13,10 @@ let script;
 /**
  * k6 shows --vus only in the script's own `options`, which it updates in place. `followsScenario`:
  * the script runs the scenario that k6 builds from its flags. `followsVus`: also --vus on its own.
+ * `unless`: the variable, if any, that keeps the script from following them in this run.
  */
-export function registerOptions(options, { followsScenario = false, followsVus = false } = {}) {
-  script = { options, followsScenario, followsVus };
+export function registerOptions(options, { followsScenario = false, followsVus = false, unless } = {}) {
+  script = { options, followsScenario: followsScenario && !unless, followsVus, unless };
 }
 
 /** Parses a duration as k6 normalizes it, such as `1m30.5s`. */
@@ -67,7 +68,8 @@ function variablesHint() {
 /** Why the script cannot run with these flags, if it cannot. */
 export function flagProblem() {
   return flagLoad() && !script.followsScenario &&
-    'this script has its own scenarios: remove --vus, --iterations, --duration, --stage and their ' +
+    `${script.unless ? `with ${script.unless}, ` : ''}this script has its own scenarios: ` +
+    'remove --vus, --iterations, --duration, --stage and their ' +
     `K6_* variables. ${variablesHint()}`;
 }
 

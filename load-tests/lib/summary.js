@@ -22,12 +22,12 @@ const SUMMARY_JUNIT = text('SUMMARY_JUNIT');
  * What `handleSummary` returns. A script gives its `experiment` in words, `facts` for programs, and
  * for people a `table` ({ header, rows }) and `notes`. Thresholds are null if k6 was told not to judge.
  * Optional: `passed`, `failed`, `inconclusive` and `abortCause` for `verdictOf`; `winner()`, for a
- * comparison that passed; `product`, if the run has only one; `endpoint`, if the server is not Locklab
- * and so has no pages to link to.
+ * comparison that passed; `arrivals`, for a sustained load; `product`, if the run has only one;
+ * `endpoint`, if the server is not Locklab and so has no pages to link to.
  */
 export function summary(data, {
   experiment, facts, table: whole, notes = [], measured = facts.purchases > 0,
-  passed, failed, inconclusive, abortCause, winner, product, endpoint, lock = facts.lock,
+  passed, failed, inconclusive, abortCause, winner, arrivals, product, endpoint, lock = facts.lock,
 }) {
   const id = runId();
   const judged = thresholdsOf(data.metrics);
@@ -42,6 +42,7 @@ export function summary(data, {
     verdict,
     ...(winner ? { winner: best && best.name } : {}),
     experiment,
+    ...(arrivals ? { arrivals } : {}),
     settings: allSettings(),
     added_latency: endpoint || !measured ? [] : addedLatency(data.state.testRunDurationMs),
     run_id: id,
@@ -183,7 +184,7 @@ function lines({ purchases, outcomes, ledger, latency_ms: latency, ...facts }, d
  * `row(facts, value)` may add facts of the script's own. `passed`, `failed` and `winner` get the rows.
  */
 export function summaryOfMany(data, {
-  experiment, tag, values, row = () => ({}), columns, notes, passed, failed, winner, lock, facts: more = {},
+  experiment, tag, values, row = () => ({}), columns, passed, failed, winner, facts: more = {}, ...rest
 }) {
   const rows = values.map((value) => {
     const facts = factsOf(data.metrics, { [tag]: value });
@@ -196,8 +197,7 @@ export function summaryOfMany(data, {
       header: [tag, ...columns.map(([title]) => title)],
       rows: rows.map((it) => [it[tag], ...columns.map(([, cell]) => cell(it))]),
     },
-    notes,
-    lock,
+    ...rest,
     passed: passed && (() => passed(rows)),
     failed: failed && ((reasons) => failed(reasons, rows)),
     winner: winner && (() => winner(rows)),

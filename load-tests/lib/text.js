@@ -49,15 +49,26 @@ function crossedLines({ crossed_thresholds: crossed }) {
   return lines.length > 0 ? ['Thresholds crossed:', ...lines] : [];
 }
 
+const ARRIVALS = {
+  even: 'even (equal intervals, products in turn)',
+  poisson: 'poisson (random times, random products)',
+  closed: 'closed loop (each client waits for its response, products in turn)',
+};
+
 /** The lines that say what ran. */
-export function titleOf({ experiment, settings, added_latency: added, base_url: url }) {
+export function titleOf({ experiment, arrivals, settings, added_latency: added, base_url: url }) {
   const latency = added.length > 0 ? [`Added latency per round trip: ${latencyInWords(added)}`] : [];
   if (settings.length === 0) return [`${experiment}, ${url}`, ...latency];
   const { delay, ttl, ...others } = settingsInWords(settings);
   const parameters = Object.entries(others).map(([name, value]) => `${name}=${value}`);
   // Some experiments repeat these two in their name, which CI servers select by.
   const name = experiment.replace(/, (work|TTL) [\d.]+ ms/g, '');
-  return [`${name}, work ${delay}, TTL ${ttl}, ${url}`, `Parameters: ${parameters.join(', ')}`, ...latency];
+  return [
+    `${name}, work ${delay}, TTL ${ttl}, ${url}`,
+    ...(arrivals ? [`Arrivals: ${ARRIVALS[arrivals]}`] : []),
+    `Parameters: ${parameters.join(', ')}`,
+    ...latency,
+  ];
 }
 
 export const NOTHING_MEASURED = 'nothing was measured, because no purchase completed; see k6\'s log';

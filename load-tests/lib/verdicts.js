@@ -11,6 +11,15 @@ const REASONS_MAX = 3;
 /** An arrival-rate scenario ends with its last iteration, slightly before its duration. */
 const EARLY_END_S = 2;
 
+/**
+ * @param {number} ratio
+ * @param {number} limit
+ * @returns {string} A percentage that is not rounded up to the limit that it missed.
+ */
+function shareBelow(ratio, limit) {
+  return parseFloat(percent(ratio)) < 100 * limit ? percent(ratio) : `${Math.floor(1e5 * ratio) / 1e3}%`;
+}
+
 /** What a crossed threshold means, by metric, most important first. */
 const REASONS = {
   units_oversold: (n) => `${n} oversold`,
@@ -22,6 +31,9 @@ const REASONS = {
   recoveries: (n, threshold) => `the lock was freed in time after ${n} of ${counted(Number(threshold.split('==')[1]), 'crash', 'crashes')}`,
   recovery_time: (time) => `recovery took ${ms(time, ' ms')}`,
   audits_ok: (_, __, ledger) => (ledger ? 'audit failed' : 'the ledger was not read'),
+  sold_share: (ratio, threshold) => (
+    `${shareBelow(ratio, Number(threshold.split('>=')[1]))} of clients bought while there was stock, below MIN_SOLD`
+  ),
   http_req_failed: (ratio) => `${percent(ratio)} of requests failed`,
   purchase_latency: (time, threshold) => `latency missed ${threshold} with ${ms(time, ' ms') ?? 'n/a'}`,
   slow_purchases: (n) => counted(n, 'slow purchase'),
@@ -71,11 +83,6 @@ export function turnedAway({ ledger, purchases, outcomes }) {
   return hasStockLeft ? purchases - outcomes.sold - outcomes.unavailable - outcomes.error : 0;
 }
 
-function turnedAwayOf(facts, noun) {
-  const buyers = turnedAway(facts);
-  return buyers > 0 ? `; ${buyers} of ${counted(facts.purchases, noun)} turned away with stock left` : '';
-}
-
 /** Without a lock, any two purchases of a product that overlap lose an update. */
 export const NO_OVERLAP = '`none` lost no update, so its purchases never overlapped';
 
@@ -83,15 +90,30 @@ export const NO_OVERLAP = '`none` lost no update, so its purchases never overlap
 export function salesOf(metrics) {
   const facts = factsOf(metrics);
   const { ledger, decided } = facts;
-  if (ledger) return `${ledger.sold} of ${ledger.initial} sold, none oversold${turnedAwayOf(facts, 'buyer')}`;
+  const buyers = turnedAway(facts);
+  const unserved = buyers > 0 ? `; ${buyers} of ${counted(facts.purchases, 'buyer')} turned away with stock left` : '';
+  if (ledger) return `${ledger.sold} of ${ledger.initial} sold, none oversold${unserved}`;
   return `${counted(decided, 'purchase')} on this machine; verdict.js checks for overselling`;
 }
 
-/** The same for a sustained load, whose stock is only there not to run out. */
-export function salesUnderLoadOf(metrics) {
+/**
+ * The end of a sustained load's verdict. Latency and throughput look good if most clients get nothing.
+ * @param {object} metrics
+ * @returns {string}
+ */
+export function turnedAwayOf(metrics) {
   const facts = factsOf(metrics);
-  if (!facts.ledger) return salesOf(metrics);
-  return `${counted(facts.ledger.sold, 'unit')} sold, none oversold${turnedAwayOf(facts, 'purchase')}`;
+  const { purchases, outcomes: { sold, sold_out: soldOut, unavailable, error } } = facts;
+  const count = purchases - sold - soldOut - unavailable - error;
+  if (count === 0) return '';
+  return `; ${count} of ${counted(purchases, 'purchase')} (${percent(count / purchases)}) turned away` +
+    `${turnedAway(facts) > 0 ? ' with stock left' : ''}`;
+}
+
+/** The same as `salesOf` for a sustained load, whose stock is only there not to run out. */
+export function salesUnderLoadOf(metrics) {
+  const { ledger } = factsOf(metrics);
+  return `${ledger ? `${counted(ledger.sold, 'unit')} sold, none oversold` : salesOf(metrics)}${turnedAwayOf(metrics)}`;
 }
 
 /** The scheduled length of the load; 0 for scenarios that count iterations. */

@@ -1,0 +1,32 @@
+// MIN_SOLD: the share of clients that must buy while there is stock. A purchase that is turned away is
+// fast and returns 200, so no other threshold notices it.
+
+import exec from 'k6/execution';
+import { Rate } from 'k6/metrics';
+
+import { isSoldOut } from './client.js';
+import { percentage } from './config.js';
+
+const MIN_SOLD = percentage('MIN_SOLD');
+
+const soldShare = new Rate('sold_share');
+/** The products that this VU knows to be sold out. */
+const soldOut = new Set();
+
+export const minSoldThresholds = MIN_SOLD === undefined ? {} : { sold_share: [`rate>=${MIN_SOLD}`] };
+
+/**
+ * @param {string | null} outcome
+ * @param {{product: string, lock: string, stock?: number}} sale `stock` is undefined if setup.js has set it.
+ */
+export function countSoldShare(outcome, { product, lock, stock = 0 }) {
+  if (MIN_SOLD === undefined || outcome === null) return;
+  if (outcome === 'sold') {
+    soldShare.add(true);
+    return;
+  }
+  // A client that was turned away has not seen the stock. Each iteration buys at most one unit.
+  const mayBeSoldOut = exec.scenario.iterationInTest >= stock;
+  if (outcome === 'sold_out' || (mayBeSoldOut && !soldOut.has(product) && isSoldOut(product, lock))) soldOut.add(product);
+  if (!soldOut.has(product)) soldShare.add(false);
+}

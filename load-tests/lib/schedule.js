@@ -1,0 +1,87 @@
+// When the clients of an open model arrive, and which product each one wants.
+//
+// k6 starts iterations only at even intervals. To approximate a Poisson process, it starts several times as many
+// as there are to be purchases, and each iteration buys at random.
+
+import exec from 'k6/execution';
+
+import { oneOf, wholeNumber } from './config.js';
+
+export const ARRIVALS = oneOf('ARRIVALS', ['even', 'poisson'], 'even');
+export const IS_POISSON = ARRIVALS === 'poisson';
+
+const VUS_MAX = 10000;
+/** With this many iterations per purchase, arrivals have 90% of the variance of a Poisson process. */
+const THINNING = 10;
+/** Skipped iterations cost CPU, so beyond this many a second, only the products are thinned that much. */
+const AFFORDABLE_RATE = 1000;
+
+/**
+ * @typedef {object} Load
+ * @property {number} rate The peak, in purchases per second.
+ * @property {number} products
+ * @property {number} workS The work that DELAY asks for.
+ * @property {number} overheadS How much longer than its work a purchase may take, before k6 runs out of VUs.
+ */
+
+/**
+ * @param {Load} load
+ * @returns {number}
+ */
+function iterationsPerPurchase({ rate, products }) {
+  if (!IS_POISSON) return 1;
+  const affordable = Math.min(THINNING, Math.floor(AFFORDABLE_RATE / rate));
+  return Math.max(2, affordable, Math.ceil(THINNING / products));
+}
+
+/**
+ * All VUs are made beforehand, since making one during the run disturbs what is measured. They are limited on
+ * purpose: dropped iterations signal that purchases queue up.
+ * @param {Load} load
+ * @returns {number}
+ */
+function defaultVus({ rate, workS, overheadS }) {
+  const mean = Math.max(10, Math.ceil(rate * overheadS)) + Math.ceil(rate * workS);
+  const forBursts = IS_POISSON ? Math.ceil(10 * Math.sqrt(mean)) : 0;
+  return Math.min(VUS_MAX, mean + forBursts);
+}
+
+export class Schedule {
+  /** @param {Load} load */
+  constructor(load) {
+    this.rate = load.rate;
+    this.products = load.products;
+    this.iterationsPerPurchase = iterationsPerPurchase(load);
+    this.vus = wholeNumber('VUS', defaultVus(load), 1, VUS_MAX);
+  }
+
+  /**
+   * @param {number} rate Purchases per second.
+   * @returns {number} The rate for k6's scenario.
+   */
+  iterationRate(rate) {
+    return rate * this.iterationsPerPurchase;
+  }
+
+  /** @returns {boolean} Whether the current iteration buys nothing. */
+  skips() {
+    return Math.random() * this.iterationsPerPurchase >= 1;
+  }
+
+  /** @returns {number} The index of the current iteration's product. */
+  product() {
+    if (IS_POISSON) return Math.floor(Math.random() * this.products);
+    // Every round begins one product later. Each of several machines would otherwise always get the
+    // same ones: of two machines, one has the even turns.
+    const turn = exec.scenario.iterationInTest;
+    return (turn + Math.floor(turn / this.products)) % this.products;
+  }
+
+  /** @returns {string[]} */
+  notes() {
+    return IS_POISSON ? [
+      `One in ${this.iterationsPerPurchase} iterations bought. Rates count purchases, but k6's iterations and ` +
+        'dropped_iterations include the skipped ones.',
+    ] : [];
+  }
+}
