@@ -7,16 +7,15 @@
 
 import { Counter } from 'k6/metrics';
 
-import { LOCK, busyNotes, countRate, elapsed, makeArrival, makeShop } from './lib/arrivals.js';
+import { LOCK, countRate, elapsed, makeArrival, makeShop } from './lib/arrivals.js';
+import { bottleneckOf, lackedOnlyVus } from './lib/bottleneck.js';
 import { seconds, wholeNumber } from './lib/config.js';
 import { guarded } from './lib/errors.js';
-import { factsOf, statistic, thresholdsOf } from './lib/facts.js';
+import { statistic, thresholdsOf } from './lib/facts.js';
 import { registerOptions } from './lib/load-flags.js';
 import { allOf, openLoadThresholds, reportOnly, series } from './lib/metrics.js';
 import { runOptions } from './lib/run.js';
-import { ARRIVALS } from './lib/schedule.js';
-import { countSchedulerWait, readScheduler, schedulerFacts, schedulerNotes } from './lib/scheduler.js';
-import { isLockBound, summaryOfOne } from './lib/summary.js';
+import { summaryOfOne } from './lib/summary.js';
 import { cellOf } from './lib/text.js';
 import { salesUnderLoadOf } from './lib/verdicts.js';
 
@@ -66,23 +65,22 @@ export const options = {
 registerOptions(options);
 
 export function setup() {
-  return { products: SHOP.open(), scheduler: readScheduler() };
+  return SHOP.open();
 }
 
-export default guarded(function buy({ products }) {
+export default guarded(function buy(sale) {
   if (SHOP.schedule.skips()) return;
   const rate = MAX_RATE * Math.min(1, elapsed() / DURATION_S);
   countRate(rate);
-  const { outcome, latency_ms: latency } = SHOP.buy(ORDER, products);
+  const { outcome, latency_ms: latency } = SHOP.buy(ORDER, sale);
   slowPurchases.add(latency > SLOW_MS ? 1 : 0, ORDER.tags);
   if (outcome === 'sold' || outcome === 'sold_out') {
     served.add(1, { window: Math.floor(elapsed() / WINDOW_S) });
   }
 });
 
-export function teardown({ products, scheduler }) {
-  countSchedulerWait(scheduler);
-  SHOP.close(ORDER, products);
+export function teardown(sale) {
+  SHOP.close(ORDER, sale);
 }
 
 export function handleSummary(data) {
@@ -93,20 +91,15 @@ export function handleSummary(data) {
   const judged = thresholdsOf(data.metrics);
   const why = ['dropped_iterations', 'checks', 'slow_purchases', 'exceptions']
     .filter((name) => judged.some(({ metric, ok }) => metric === name && !ok));
-  const broke = judged.length > 0 ? why.length > 0 : null;
-  const { decided, outcomes } = factsOf(data.metrics);
-  const saturated = why.includes('dropped_iterations') || why.includes('slow_purchases');
-  const scheduler = schedulerFacts(data.metrics);
-  const lockBound = (saturated && isLockBound(data.metrics)) || outcomes.busy > decided / 10;
-  const limits = [...(lockBound ? [`the \`${LOCK}\` lock`] : []), ...(scheduler.locklab_bound ? ['Locklab\'s CPU'] : [])];
-  const peak = `${cellOf(rate)} purchases/s (${cellOf(offered)}/s offered)` +
-    `${limits.length > 0 ? `, limited by ${limits.join(' and by ')}` : ''}`;
+  const bottleneck = bottleneckOf(data.metrics, { lock: LOCK, load: SHOP.schedule });
+  const broke = judged.length === 0 || lackedOnlyVus(data.metrics, bottleneck) ? null : why.length > 0;
+  const peak = `${cellOf(rate)} purchases/s (${cellOf(offered)}/s offered)`;
+  const notes = broke ? ['This test is expected to end with a break. k6 checks every 2 s, so it may have begun earlier.'] : [];
   return summaryOfOne(data, {
     experiment: `breakpoint-test: up to ${MAX_RATE} purchases/s within ${DURATION_S} s, ` +
       `${SHOP.about}`,
-    lock: LOCK,
-    arrivals: ARRIVALS,
-    facts: { broke, broke_by: why, reached_rate: rate, offered_rate: offered, lock_bound: lockBound, ...scheduler },
+    ...SHOP.summary(data, DURATION_S, notes),
+    facts: { broke, broke_by: why, reached_rate: rate, offered_rate: offered, lock_bound: bottleneck?.kind === 'lock' },
     more: [
       [],
       ['peak throughput', `${cellOf(rate)}/s`, `purchases that got the lock, in the best ${WINDOW_S} s`],
@@ -114,11 +107,5 @@ export function handleSummary(data) {
     ],
     passed: () => `no break, and a peak of ${peak}; ${salesUnderLoadOf(data.metrics)}`,
     failed: (reasons) => (broke ? `broke at ${peak}: ${reasons}` : reasons),
-    notes: [
-      ...(broke ? ['This test is expected to end with a break. k6 checks every 2 s, so it may have begun earlier.'] : []),
-      ...schedulerNotes(data.metrics),
-      ...busyNotes(data),
-      ...SHOP.notes(data, DURATION_S),
-    ],
   });
 }

@@ -4,16 +4,15 @@
 
 import { Gauge } from 'k6/metrics';
 
-import { LOCK, busyNotes, elapsed, makeArrival, makeShop } from './lib/arrivals.js';
+import { elapsed, makeArrival, makeShop } from './lib/arrivals.js';
 import { markUnused, seconds, wholeNumber } from './lib/config.js';
 import { guarded } from './lib/errors.js';
-import { factsOf, lockWaitShare, statistic } from './lib/facts.js';
+import { factsOf, statistic } from './lib/facts.js';
 import { flagLoad, loadText, registerOptions } from './lib/load-flags.js';
 import { allOf, openLoadThresholds, reportOnly } from './lib/metrics.js';
 import { runOptions } from './lib/run.js';
-import { ARRIVALS, IS_POISSON } from './lib/schedule.js';
-import { countSchedulerWait, readScheduler, saturationOf, schedulerFacts, schedulerNotes } from './lib/scheduler.js';
-import { isLockBound, summaryOfOne } from './lib/summary.js';
+import { IS_POISSON } from './lib/schedule.js';
+import { summaryOfOne } from './lib/summary.js';
 import { cellOf, ms } from './lib/text.js';
 import { salesUnderLoadOf } from './lib/verdicts.js';
 
@@ -64,20 +63,19 @@ let plannedS;
 
 export function setup() {
   closedLoop();
-  return { products: SHOP.open(), scheduler: readScheduler() };
+  return SHOP.open();
 }
 
-export default guarded(function buy({ products }) {
+export default guarded(function buy(sale) {
   if (SHOP.schedule.skips()) return;
-  SHOP.buy(ORDER, products);
+  SHOP.buy(ORDER, sale);
   const time = elapsed();
   plannedS ??= plannedSeconds();
   if (time > plannedS) lateResponse.add(time);
 });
 
-export function teardown({ products, scheduler }) {
-  countSchedulerWait(scheduler);
-  SHOP.close(ORDER, products);
+export function teardown(sale) {
+  SHOP.close(ORDER, sale);
 }
 
 export function handleSummary(data) {
@@ -87,10 +85,7 @@ export function handleSummary(data) {
   const perSecond = (count) => Math.round(10 * count / loadS) / 10;
   const [rate, soldRate] = [decided, outcomes.sold].map(perSecond);
   const percentiles = ['p50', 'p95', 'p99'].map((it) => `${it} ${cellOf(latency && ms(latency[it], ' ms'))}`);
-  const reached = `${rate} purchases/s${soldRate < rate ? ` (${soldRate}/s sold)` : ''}, ${percentiles.join(', ')}` +
-    saturationOf(data.metrics);
-  const lockWaits = isLockBound(data.metrics)
-    ? `; lock waits were ${Math.round(100 * lockWaitShare(data.metrics))}% of the latency` : '';
+  const reached = `${rate} purchases/s${soldRate < rate ? ` (${soldRate}/s sold)` : ''}, ${percentiles.join(', ')}`;
   const load = closedLoop();
   const offered = load ? `${loadText(load)} in a closed loop` : `${RATE} purchases/s for ${DURATION_S} s`;
   const loopNotes = load ? ['A closed loop slows down with the server, which hides tail latency. ' +
@@ -100,12 +95,10 @@ export function handleSummary(data) {
   }
   return summaryOfOne(data, {
     experiment: `high-load-test: ${offered}, ${SHOP.about}`,
-    lock: LOCK,
-    arrivals: load ? 'closed' : ARRIVALS,
-    facts: { reached_rate: rate, sold_rate: soldRate, ...schedulerFacts(data.metrics) },
+    ...SHOP.summary(data, loadS, loopNotes),
+    facts: { reached_rate: rate, sold_rate: soldRate },
     more: [[], ['throughput', `${rate}/s`, `${load ? '' : `of ${RATE}/s offered; `}${soldRate}/s sold`]],
     passed: () => `${reached}; ${salesUnderLoadOf(data.metrics)}`,
-    failed: (reasons) => `${reasons}; reached ${reached}${lockWaits}`,
-    notes: [...schedulerNotes(data.metrics), ...loopNotes, ...busyNotes(data), ...SHOP.notes(data, loadS)],
+    failed: (reasons) => `${reasons}; reached ${reached}`,
   });
 }

@@ -29,6 +29,7 @@ configMapGenerator:
   - name: load-tests-lib
     files:
       - lib/arrivals.js
+      - lib/bottleneck.js
       - lib/client.js
       - lib/columns.js
       - lib/config.js
@@ -57,7 +58,7 @@ configMapGenerator:
       - lib/sale-rule.js
       - lib/sales-count.js
       - lib/schedule.js
-      - lib/scheduler.js
+      - lib/server-waits.js
       - lib/settings.js
       - lib/start.js
       - lib/strategies.js

@@ -14,7 +14,6 @@ import { registerOptions } from './lib/load-flags.js';
 import { allOf, openLoadThresholds, reportOnly } from './lib/metrics.js';
 import { requireOneMachine } from './lib/products.js';
 import { runOptions } from './lib/run.js';
-import { ARRIVALS } from './lib/schedule.js';
 import { summaryOfOne } from './lib/summary.js';
 import { salesUnderLoadOf } from './lib/verdicts.js';
 
@@ -83,13 +82,13 @@ export function setup() {
   return SHOP.open();
 }
 
-export default guarded(function buy(products) {
-  if (!SHOP.schedule.skips()) SHOP.buy(ORDER, products);
+export default guarded(function buy(sale) {
+  if (!SHOP.schedule.skips()) SHOP.buy(ORDER, sale);
   // A VU that connected only for a late first purchase would look like a leak of open files.
   else if (exec.vu.iterationInScenario === 0) connect();
 });
 
-export const watch = guarded((products) => {
+export const watch = guarded(({ names }) => {
   const read = readMetrics();
   WATCHED.forEach(({ series, now, growth, compared }) => {
     const value = read(series);
@@ -102,13 +101,13 @@ export const watch = guarded((products) => {
       compared.add(1);
     }
   });
-  const product = products[exec.scenario.iterationInTest % products.length];
+  const product = names[exec.scenario.iterationInTest % names.length];
   check(readAudit(product, LOCK), { 'ledger is exact all along': ({ ok }) => ok });
   sleep(LOOK_EVERY_S);
 });
 
-export function teardown(products) {
-  SHOP.close(ORDER, products);
+export function teardown(sale) {
+  SHOP.close(ORDER, sale);
 }
 
 export function handleSummary(data) {
@@ -123,9 +122,7 @@ export function handleSummary(data) {
   const mb = (bytes) => (bytes === null ? null : `${(bytes / MB).toFixed(1)} MB`);
   return summaryOfOne(data, {
     experiment: `soak-test: ${RATE} purchases/s for ${DURATION_S} s, ${SHOP.about}`,
-    lock: LOCK,
-    arrivals: ARRIVALS,
-    notes: SHOP.notes(data, DURATION_S),
+    ...SHOP.summary(data, DURATION_S),
     facts,
     passed: () => `memory and open files stayed within their limits; ${salesUnderLoadOf(data.metrics)}`,
     more: [

@@ -8,8 +8,6 @@ import { guarded } from './lib/errors.js';
 import { registerOptions } from './lib/load-flags.js';
 import { allOf, openLoadThresholds, reportOnly, series } from './lib/metrics.js';
 import { runOptions } from './lib/run.js';
-import { ARRIVALS } from './lib/schedule.js';
-import { countSchedulerWait, readScheduler, saturationOf, schedulerFacts, schedulerNotes } from './lib/scheduler.js';
 import { summaryOfMany } from './lib/summary.js';
 import { salesUnderLoadOf } from './lib/verdicts.js';
 
@@ -69,19 +67,18 @@ export const options = {
 registerOptions(options);
 
 export function setup() {
-  return { products: SHOP.open(), scheduler: readScheduler() };
+  return SHOP.open();
 }
 
-export default guarded(function buy({ products }) {
+export default guarded(function buy(sale) {
   if (SHOP.schedule.skips()) return;
   const phase = phaseAt(elapsed());
   countRate(phase === 'spike' ? SPIKE_RATE : RATE);
-  SHOP.buy(ORDERS[phase], products);
+  SHOP.buy(ORDERS[phase], sale);
 });
 
-export function teardown({ products, scheduler }) {
-  countSchedulerWait(scheduler);
-  SHOP.close(makeArrival(), products);
+export function teardown(sale) {
+  SHOP.close(makeArrival(), sale);
 }
 
 export function handleSummary(data) {
@@ -94,13 +91,9 @@ export function handleSummary(data) {
       column.purchases, column.sold, column.busy, ['shed', (row) => row.outcomes.shed],
       column.other, column.contention, column.retries, ...column.latencies,
     ],
-    facts: schedulerFacts(data.metrics),
-    notes: [...schedulerNotes(data.metrics), ...SHOP.notes(data, 3 * DURATION_S + 2 * EDGE_S)],
-    lock: LOCK,
-    arrivals: ARRIVALS,
-    passed: () => `p95 was under ${P95_MS} ms before and after the spike${saturationOf(data.metrics)}; ` +
+    ...SHOP.summary(data, 3 * DURATION_S + 2 * EDGE_S),
+    passed: () => `p95 was under ${P95_MS} ms before and after the spike; ` +
       salesUnderLoadOf(data.metrics) +
       `${SPIKE_RATE > RATE ? '' : '; there was no spike, because SPIKE_RATE is not above RATE'}`,
-    failed: (reasons) => reasons + saturationOf(data.metrics),
   });
 }

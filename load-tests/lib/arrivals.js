@@ -11,7 +11,8 @@ import { countPurchase } from './metrics.js';
 import { countSoldShare, minSoldThresholds } from './min-sold.js';
 import { readParameters } from './parameters.js';
 import { closeProducts, openProducts, ownStock, productNotes, productThresholds } from './products.js';
-import { IS_POISSON, Schedule } from './schedule.js';
+import { ARRIVALS, IS_POISSON, Schedule } from './schedule.js';
+import { countServerWaits, readServerWaits } from './server-waits.js';
 import { millisecondsOf } from './settings.js';
 import { startIn } from './start.js';
 import { requireStrategy } from './strategies.js';
@@ -35,7 +36,7 @@ export function makeArrival(tags) {
 }
 
 /**
- * Several products, to measure a lock and not one hot row. `open` is for setup.
+ * Several products, to measure a lock and not one hot row. `open` is for setup, and `buy` and `close` take its result.
  * @param {{rate: number, products?: number, overheadS?: number}} load As for `Schedule`, with the default of PRODUCTS.
  */
 export function makeShop({ rate, products = 100, overheadS = 0.2 }) {
@@ -54,14 +55,20 @@ export function makeShop({ rate, products = 100, overheadS = 0.2 }) {
       // Every iteration may have been skipped.
       ...(IS_POISSON ? { purchases: ['count>0'] } : {}),
     },
-    notes: (data, loadS) => [...evenNotes(data, count, loadS), ...schedule.notes(), ...productNotes(count, LOCK)],
+    /** What `summary` needs of a load that was planned for `loadS` seconds, with the script's own notes. */
+    summary: (data, loadS, notes = []) => ({
+      lock: LOCK,
+      arrivals: flagLoad() && !IS_POISSON ? 'closed' : ARRIVALS,
+      load: schedule,
+      notes: [...notes, ...evenNotes(data, count, loadS), ...schedule.notes(), ...productNotes(count, LOCK)],
+    }),
     open() {
-      requireStrategy(LOCK);
+      const strategy = requireStrategy(LOCK);
       const names = openProducts(count, STOCK, LOCK);
       startIn(0);
-      return names;
+      return { names, waits: readServerWaits(strategy) };
     },
-    buy(order, names) {
+    buy(order, { names }) {
       const product = names[schedule.product()];
       const receipt = purchase(order, product);
       countPurchase(order, receipt);
@@ -70,7 +77,8 @@ export function makeShop({ rate, products = 100, overheadS = 0.2 }) {
       return receipt;
     },
     /** Reads every ledger. */
-    close(order, names) {
+    close(order, { names, waits }) {
+      countServerWaits(waits);
       closeProducts(names, LOCK, order.tags);
     },
   };
@@ -94,16 +102,6 @@ function evenNotes({ metrics, state }, products, loadS) {
   return [
     `Even arrivals hide contention: each product was busy for ${percent(busy)} of the time, but few clients collided.`,
     'Independent clients collide more often, and have a higher p99. To send those, set ARRIVALS=poisson.',
-  ];
-}
-
-/** Buyers who are turned away at once say nothing of how long the others wait: no lock breaks by them. */
-export function busyNotes({ metrics }) {
-  const { decided, outcomes } = factsOf(metrics);
-  if (MEMBERS.retry !== 'none' || !(outcomes.busy > decided / 10)) return [];
-  return [
-    `${outcomes.busy} of ${decided} purchases found the lock held and did not retry, so latency hides the contention.`,
-    'With RETRY=notify, clients wait for the lock, and latency shows its capacity.',
   ];
 }
 

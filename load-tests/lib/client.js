@@ -76,7 +76,7 @@ export function listStrategies() {
 
 /**
  * The server's own metrics: `read('process_open_fds')` is a number, or null if it has no such. Of
- * several servers behind one port, it is the sum.
+ * several servers behind one port, it is the sum. A second argument selects series by a part of their labels.
  */
 export function readMetrics() {
   return seriesIn(look('metrics', [METRICS_QUERY])[0].body);
@@ -105,8 +105,9 @@ export function tryAddedLatency() {
 }
 
 function seriesIn(body) {
-  return (series) => {
-    const lines = body.split('\n').filter((it) => it.split(/[ {]/, 1)[0] === series);
+  const all = body.split('\n');
+  return (series, labels = '') => {
+    const lines = all.filter((it) => it.startsWith(series) && it.split(/[ {]/, 1)[0] === series && it.includes(labels));
     const values = lines.map((line) => Number(line.slice(line.lastIndexOf(' '))));
     return values.length === 0 ? null : values.reduce((sum, value) => sum + value);
   };

@@ -57,12 +57,6 @@ export function factsOf(metrics, tags = {}) {
   return facts;
 }
 
-/** The share of the purchases' latency that was spent waiting for the lock; null if not measured. */
-export function lockWaitShare(metrics) {
-  const [wait, latency] = ['lock_wait', 'purchase_latency'].map((it) => statistic(metrics, it, {}, 'avg'));
-  return wait !== null && latency > 0 ? wait / latency : null;
-}
-
 /** Every threshold that can fail, with the value that decided it; null where nothing was counted. */
 export function thresholdsOf(metrics) {
   const verdicts = [];

@@ -18,6 +18,9 @@ const retries = new Counter('purchase_retries');
 const contention = new Rate('lock_contention');
 /** From wanting the lock to having it or giving up, as the server measured it. */
 const wait = new Trend('lock_wait', true);
+/** Of the contended purchases: their waits in milliseconds, and how many gave up. */
+const contendedWait = new Counter('contended_wait_sum');
+const contendedBusy = new Counter('contended_busy');
 /** How long the answer took, as k6 measured it. Who is turned away is told so at once: that is no latency. */
 const latency = new Trend('purchase_latency', true);
 /** Leases that ended before their purchase was done. */
@@ -76,6 +79,8 @@ export function countPurchase({ tags }, receipt) {
   if (decided) {
     const isContended = metHeldLock(tags, receipt);
     if (isContended !== null) contention.add(isContended, tags);
+    if (isContended) contendedWait.add(receipt.wait_ms, tags);
+    if (isContended && outcome === 'busy') contendedBusy.add(1, tags);
     wait.add(receipt.wait_ms, tags);
     latency.add(receipt.latency_ms, tags);
     ttlViolations.add(receipt.ttl_violated ? 1 : 0, tags);

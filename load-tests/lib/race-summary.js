@@ -1,5 +1,6 @@
 // The summary of a race: what was raced, and why a run may have proved nothing.
 
+import { waitAdvice } from './bottleneck.js';
 import { LINK_URL, PRODUCT } from './config.js';
 import { factsOf, statistic, thresholdsOf } from './facts.js';
 import { loadText } from './load-flags.js';
@@ -82,14 +83,13 @@ function misuseOf(metrics, { mistake }) {
  * @param {Race} race
  * @returns {string[]}
  */
-function notesOf(metrics, { load, lock, mistake, retry }) {
+function notesOf(metrics, { load, lock, mistake }) {
   const notes = [];
   if (mistake) notes.push(`The mistake, its fix, and the locks that survive it: ${LINK_URL}/docs/mistakes.md#${mistake}`);
   if (load.isRamp) notes.push('The sale opened when the second client arrived.');
-  if (turnedAway(factsOf(metrics)) > 0) {
-    notes.push(retry === 'none' ? 'With RETRY=jitter, buyers retry instead of giving up.'
-      : 'To let buyers retry for longer, raise WAIT.');
-  }
+  const facts = factsOf(metrics);
+  // Waiting does not help a purchase that was shed, or that lost its lease.
+  if (turnedAway(facts) > 0 && facts.outcomes.busy + facts.outcomes.conflict > 0) notes.push(waitAdvice(metrics, 'jitter'));
   return [...notes, ...productNotes(1, lock)];
 }
 

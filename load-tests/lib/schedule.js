@@ -51,6 +51,8 @@ export class Schedule {
   constructor(load) {
     this.rate = load.rate;
     this.products = load.products;
+    this.workS = load.workS;
+    this.isRandom = IS_POISSON;
     this.iterationsPerPurchase = iterationsPerPurchase(load);
     this.vus = wholeNumber('VUS', defaultVus(load), 1, VUS_MAX);
   }

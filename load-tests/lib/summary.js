@@ -1,15 +1,15 @@
 // The end of a run: one report, shown as a table for people, and on request as files: SUMMARY_JSON
 // and SUMMARY_JUNIT for programs, SUMMARY_HTML for people who were not there.
 
+import { bottleneckOf, schedulerFacts } from './bottleneck.js';
 import { tryAddedLatency } from './client.js';
 import { LINK_URL, SHOWN_URL, ignoredNotes, text, unitNotes } from './config.js';
-import { ENOUGH, factsOf, lockWaitShare, statistic, thresholdsOf } from './facts.js';
+import { ENOUGH, factsOf, statistic, thresholdsOf } from './facts.js';
 import { htmlOf } from './html.js';
 import { junitOf } from './junit.js';
 import { flagLoad, flagProblem, ignoredFlagNotes } from './load-flags.js';
 import { productPath } from './paths.js';
 import { TREND_STATS, grafanaLink, runId } from './run.js';
-import { schedulerFacts } from './scheduler.js';
 import { allSettings } from './settings.js';
 import { cellOf, counted, ms, percent, textOf } from './text.js';
 import { verdictOf } from './verdicts.js';
@@ -22,20 +22,23 @@ const SUMMARY_JUNIT = text('SUMMARY_JUNIT');
  * What `handleSummary` returns. A script gives its `experiment` in words, `facts` for programs, and
  * for people a `table` ({ header, rows }) and `notes`. Thresholds are null if k6 was told not to judge.
  * Optional: `passed`, `failed`, `inconclusive` and `abortCause` for `verdictOf`; `winner()`, for a
- * comparison that passed; `arrivals`, for a sustained load; `product`, if the run has only one;
+ * comparison that passed; `arrivals`, and the `load` of a test of capacity; `product`, if the run has only one;
  * `endpoint`, if the server is not Locklab and so has no pages to link to.
  */
 export function summary(data, {
   experiment, facts, table: whole, notes = [], measured = facts.purchases > 0,
-  passed, failed, inconclusive, abortCause, winner, arrivals, product, endpoint, lock = facts.lock,
+  passed, failed, inconclusive, abortCause, winner, arrivals, load, product, endpoint, lock = facts.lock,
 }) {
   const id = runId();
   const judged = thresholdsOf(data.metrics);
   const thresholds = judged.length > 0 ? judged : null;
   const crossed = thresholds && thresholds.filter(({ ok }) => !ok)
     .map(({ metric, threshold, value }) => ({ metric, threshold, value }));
+  const hasDropped = statistic(data.metrics, 'dropped_iterations', {}, 'count') > 0;
+  // Other scripts make their clients contend on purpose, and have a bottleneck only if their load fell behind.
+  const bottleneck = load || hasDropped ? bottleneckOf(data.metrics, { lock, load }) : null;
   const verdict = verdictOf(data, {
-    crossed, measured, lock, abortCause: flagProblem() || abortCause, passed, failed, inconclusive,
+    crossed, measured, lock, load, bottleneck, abortCause: flagProblem() || abortCause, passed, failed, inconclusive,
   });
   const best = winner && verdict.startsWith('PASS') ? winner() : null;
   const report = {
@@ -51,6 +54,8 @@ export function summary(data, {
     base_url: endpoint || SHOWN_URL,
     duration_ms: data.state.testRunDurationMs,
     ...facts,
+    bottleneck: bottleneck && bottleneck.kind,
+    ...(load ? schedulerFacts(data.metrics) : {}),
     thresholds,
     crossed_thresholds: crossed,
     metrics: data.metrics,
@@ -60,7 +65,8 @@ export function summary(data, {
     headlines: [verdict, ...(best ? [best.text] : [])],
     table: measured ? whole : null,
     notes: [
-      ...notes, ...droppedNotes(data.metrics), ...missingStats(data.options),
+      ...(hasDropped ? [droppedNote(bottleneck)] : []), ...(bottleneck?.notes ?? []), ...shedNotes(data.metrics),
+      ...notes, ...missingStats(data.options),
       ...unitNotes(), ...ignoredNotes(), ...ignoredFlagNotes(),
     ],
   };
@@ -88,24 +94,23 @@ function productsLink(product, lock) {
   return `${LINK_URL}/products${productPath(product, lock)}`;
 }
 
-/** Whether purchases spent most of their time waiting for the lock. */
-export function isLockBound(metrics) {
-  return lockWaitShare(metrics) >= 0.5;
+/**
+ * @param {?object} bottleneck
+ * @returns {string}
+ */
+function droppedNote(bottleneck) {
+  if (flagLoad()) return 'The time ran out before all --iterations were done. Raise --duration.';
+  const unexplained = ' No measurement shows why. More VUs (-e VUS=…) outlast a short stall of the server or of k6.';
+  return `k6 dropped iterations because all VUs were busy.${bottleneck ? '' : unexplained}`;
 }
 
-/** Why k6 ran out of VUs. */
-function droppedNotes(metrics) {
-  if (statistic(metrics, 'dropped_iterations', {}, 'count') === 0) return [];
-  if (flagLoad()) return ['The time ran out before all --iterations were done. Raise --duration.'];
-  const dropped = 'k6 dropped iterations because all VUs were busy.';
-  const share = lockWaitShare(metrics);
-  if (share === null) return [dropped];
-  const waits = `${dropped} Lock waits were ${Math.round(100 * share)}% of the latency.`;
-  // A lock wait includes the scheduler wait of its retries, so neither advice would be certain.
-  if (schedulerFacts(metrics).locklab_bound) return [waits];
-  return [waits, isLockBound(metrics)
-    ? 'The lock is the bottleneck: more VUs would only queue for it.'
-    : 'That says nothing about the lock\'s capacity. Rerun with more VUs: -e VUS=…'];
+/**
+ * @param {object} metrics
+ * @returns {string[]}
+ */
+function shedNotes(metrics) {
+  const { shed } = factsOf(metrics).outcomes;
+  return shed > 0 ? [`Locklab shed ${shed} of the purchases. The label \`reason\` of locklab_requests_shed_total says why.`] : [];
 }
 
 /** k6 keeps no more of a trend than it was told to, here or by its own flag, which wins. */

@@ -2,6 +2,7 @@
 
 import exec from 'k6/execution';
 
+import { lackedOnlyVus } from './bottleneck.js';
 import { factsOf, statistic } from './facts.js';
 import { flagLoad, secondsOf } from './load-flags.js';
 import { isShare } from './run.js';
@@ -101,7 +102,7 @@ export function salesOf(metrics) {
  * @param {object} metrics
  * @returns {string}
  */
-export function turnedAwayOf(metrics) {
+function turnedAwayOf(metrics) {
   const facts = factsOf(metrics);
   const { purchases, outcomes: { sold, sold_out: soldOut, unavailable, error } } = facts;
   const count = purchases - sold - soldOut - unavailable - error;
@@ -129,16 +130,21 @@ function plannedSeconds() {
  * `crossed` is null if thresholds are disabled. A script may supply the text after PASS and FAIL:
  * `passed()` and `failed(reasons)`. If `inconclusive(reasons)` returns a text, the run is not a failure.
  */
-export function verdictOf({ metrics, state }, { crossed, measured, lock, abortCause, passed, failed, inconclusive }) {
+export function verdictOf({ metrics, state }, {
+  crossed, measured, lock, load, bottleneck, abortCause, passed, failed, inconclusive,
+}) {
   const count = (name) => statistic(metrics, name, {}, 'count');
   if (abortCause || count('aborts') > 0) return `ABORTED: ${abortCause || 'see k6\'s log for the cause'}`;
   const doubt = crossed?.length > 0 && inconclusive?.(reasonsOf(crossed, metrics));
   if (doubt) return `INCONCLUSIVE: ${doubt}`;
   if (!measured && count('exceptions') === 0) return `FAIL: ${NOTHING_MEASURED}`;
   if (!crossed) return NOTHING_JUDGED;
+  const limit = bottleneck ? `; limited by ${bottleneck.name}` : '';
   if (crossed.length > 0) {
     const reasons = reasonsOf(crossed, metrics);
-    return `FAIL: ${failed ? failed(reasons) : reasons}`;
+    if (lackedOnlyVus(metrics, bottleneck)) return `INCONCLUSIVE: ${reasons}${limit}`;
+    const unserved = load && !crossed.some(({ metric }) => metric === 'sold_share') ? turnedAwayOf(metrics) : '';
+    return `FAIL: ${failed ? failed(reasons) : reasons}${unserved}${limit}`;
   }
   const [ranS, plannedS] = [state.testRunDurationMs / 1000, plannedSeconds()];
   if (ranS < plannedS - EARLY_END_S) {
@@ -149,5 +155,5 @@ export function verdictOf({ metrics, state }, { crossed, measured, lock, abortCa
     return `INCOMPLETE: stopped after ${count('purchases')} of ${planned} purchases, with no threshold crossed`;
   }
   const untested = lock === 'none' && count('audits_read') > 0 ? `; ${NO_OVERLAP}` : '';
-  return `PASS: ${passed ? passed() : salesOf(metrics)}${untested}`;
+  return `PASS: ${passed ? passed() : salesOf(metrics)}${untested}${limit}`;
 }

@@ -1,0 +1,176 @@
+// What limited a run: Locklab's CPU, a connection pool, the lock, or k6 itself. Each is named only from a
+// measurement of that cause. A slow or failed run that shows none of them has no named bottleneck.
+
+import { factsOf, statistic, thresholdsOf } from './facts.js';
+import { flagLoad } from './load-flags.js';
+import { poolWaitsOf } from './server-waits.js';
+import { allSettings } from './settings.js';
+import { counted, ms, percent } from './text.js';
+
+/**
+ * The mean wait from which Locklab is a limit, in milliseconds. With CPU to spare, the wait is 0. This is below the
+ * alert's threshold, because a ramp or a spike saturates the server for only a part of the run.
+ */
+const WAIT_MIN_MS = 1;
+/** The least share of the latency that a wait must make up. */
+const WAIT_SHARE_MIN = 0.25;
+/** The least share of the purchases that a cause must turn away. */
+const TURNED_AWAY_MIN = 0.1;
+
+/**
+ * @typedef {object} Bottleneck
+ * @property {'cpu' | 'pool' | 'lock' | 'generator'} kind
+ * @property {string} name For "limited by …".
+ * @property {number} share The share of the latency, or of the clients, that it cost.
+ * @property {string[]} notes The evidence, and what helps.
+ *
+ * @typedef {{rate: number, vus: number, workS: number, isRandom: boolean}} OpenLoad
+ */
+
+/**
+ * @param {object} metrics
+ * @param {?number} waitMs Per purchase.
+ * @returns {?number} Null if not measured.
+ */
+function shareOfLatency(metrics, waitMs) {
+  const latencyMs = statistic(metrics, 'purchase_latency', {}, 'avg');
+  // The server's means include the purchases of other clients, which may have waited longer.
+  return waitMs !== null && latencyMs > 0 ? Math.min(1, waitMs / latencyMs) : null;
+}
+
+/**
+ * @param {object} metrics
+ * @returns {{scheduler_wait_ms: ?number, scheduler_wait_share: ?number, locklab_bound: ?boolean}} Null if not measured.
+ */
+export function schedulerFacts(metrics) {
+  const waitMs = statistic(metrics, 'scheduler_wait', {}, 'value');
+  const share = shareOfLatency(metrics, statistic(metrics, 'scheduler_wait_per_purchase', {}, 'value'));
+  return {
+    scheduler_wait_ms: waitMs,
+    scheduler_wait_share: share,
+    locklab_bound: share === null ? null : waitMs >= WAIT_MIN_MS && share >= WAIT_SHARE_MIN,
+  };
+}
+
+/**
+ * @param {object} metrics
+ * @returns {Bottleneck[]}
+ */
+function cpuEvidence(metrics) {
+  const { scheduler_wait_ms: waitMs, scheduler_wait_share: share, locklab_bound: isBound } = schedulerFacts(metrics);
+  if (!isBound) return [];
+  const notes = [
+    `Locklab was saturated: new purchases and retries waited ${ms(waitMs, ' ms')} on average for its CPU, ` +
+      `which was ${percent(share)} of the latency.`,
+    'That delay is not the lock\'s. Raise Locklab\'s --servers, give it more CPU, or lower the load.',
+  ];
+  return [{ kind: 'cpu', name: 'Locklab\'s CPU', share, notes }];
+}
+
+/**
+ * @param {object} metrics
+ * @returns {Bottleneck[]}
+ */
+function poolEvidence(metrics) {
+  return poolWaitsOf(metrics).flatMap(({ backend, waitMs, timeouts }) => {
+    const waitShare = waitMs >= WAIT_MIN_MS ? shareOfLatency(metrics, waitMs) : 0;
+    if (waitShare < WAIT_SHARE_MIN && timeouts < TURNED_AWAY_MIN) return [];
+    const notes = [
+      `Purchases waited ${ms(waitMs, ' ms')} on average for a connection, which was ${percent(waitShare)} of the latency` +
+        `${timeouts > 0 ? `, and ${percent(Math.min(1, timeouts))} of them got none` : ''}.`,
+      `That delay is not the lock's. Raise Locklab's --${backend}-pool-size, or lower the load.`,
+    ];
+    return [{ kind: 'pool', name: `Locklab's ${backend} connection pool`, share: Math.max(waitShare, timeouts), notes }];
+  });
+}
+
+/**
+ * What lets clients that gave up wait for longer. Row locks and `queue` wait under every policy.
+ * @param {object} metrics
+ * @param {string} policy The one to advise if clients did not retry.
+ * @returns {string}
+ */
+export function waitAdvice(metrics, policy) {
+  const longestMs = statistic(metrics, 'lock_wait', {}, 'max');
+  const gaveUpAtOnce = allSettings().every(({ retry, wait_ms: waitMs }) => retry === 'none' && longestMs < 0.9 * waitMs);
+  return gaveUpAtOnce ? `With RETRY=${policy}, clients try again instead of giving up.`
+    : 'To let clients wait for longer, raise WAIT.';
+}
+
+/**
+ * Only contended purchases count. The others' `wait_ms` is round trips and Locklab's own queues.
+ * @param {object} metrics
+ * @param {string} [lock] Undefined in a comparison of strategies.
+ * @returns {Bottleneck[]}
+ */
+function lockEvidence(metrics, lock) {
+  const count = (name) => statistic(metrics, name, {}, 'count');
+  const { decided } = factsOf(metrics);
+  const cause = { kind: 'lock', name: lock ? `the \`${lock}\` lock` : 'the lock' };
+  const evidence = [];
+
+  const gaveUp = count('contended_busy');
+  if (gaveUp / decided > TURNED_AWAY_MIN) {
+    const seen = `${gaveUp} of ${decided} purchases found the lock held and gave up, so latency hides the contention.`;
+    evidence.push({ ...cause, share: gaveUp / decided, notes: [seen, waitAdvice(metrics, 'notify')] });
+  }
+
+  // A contended purchase may have waited for a connection, too.
+  const poolMs = poolWaitsOf(metrics).reduce((sum, { waitMs }) => sum + waitMs, 0);
+  const waitMs = Math.min(count('contended_wait_sum') / decided, statistic(metrics, 'lock_wait', {}, 'avg') - poolMs);
+  const share = shareOfLatency(metrics, waitMs);
+  // Some queueing is normal below capacity. It limits only a closed loop, or a run that was too slow.
+  const isTooSlow = thresholdsOf(metrics).some(({ metric, ok }) => !ok && /^(purchase_latency|slow_purchases)/.test(metric));
+  if (share >= WAIT_SHARE_MIN && (isTooSlow || flagLoad() || count('dropped_iterations') > 0)) {
+    evidence.push({ ...cause, share, notes: [`Waiting behind other purchases was ${percent(share)} of the latency.`] });
+  }
+  return evidence;
+}
+
+/**
+ * By Little's law, a load needs its rate times its latency in VUs. k6 is the limit if it lacks them even
+ * for purchases that wait for nothing.
+ * @param {object} metrics
+ * @param {OpenLoad} [load]
+ * @returns {Bottleneck[]}
+ */
+function generatorEvidence(metrics, load) {
+  const [dropped, started] = ['dropped_iterations', 'iterations'].map((name) => statistic(metrics, name, {}, 'count'));
+  if (!load || dropped === 0 || flagLoad()) return [];
+  const [fastestMs, meanMs] = ['min', 'avg'].map((which) => statistic(metrics, 'purchase_latency', {}, which));
+  // A purchase that is turned away does no work.
+  const latencyMs = Math.min(meanMs, Math.max(fastestMs, 1000 * load.workS));
+  const rate = statistic(metrics, 'arrival_rate', {}, 'max') ?? load.rate;
+  const mean = rate * latencyMs / 1000;
+  const needed = Math.ceil(load.isRandom ? mean + 3 * Math.sqrt(mean) : mean);
+  if (needed < 0.9 * load.vus) return [];
+  const notes = [
+    `${Math.round(rate)} purchases/s of ${ms(latencyMs, ' ms')} each keep ${counted(needed, 'VU')} busy without any ` +
+      `queueing, and k6 had ${load.vus}.`,
+    'That says nothing about the lock\'s capacity. Rerun with more VUs: -e VUS=…',
+  ];
+  return [{ kind: 'generator', name: 'k6\'s VUs', share: dropped / (dropped + started), notes }];
+}
+
+/**
+ * The cause that cost the most. A saturated CPU comes first, because it lengthens every other wait.
+ * @param {object} metrics
+ * @param {{lock?: string, load?: OpenLoad}} run
+ * @returns {?Bottleneck}
+ */
+export function bottleneckOf(metrics, { lock, load }) {
+  const others = [...poolEvidence(metrics), ...lockEvidence(metrics, lock), ...generatorEvidence(metrics, load)];
+  others.sort((a, b) => b.share - a.share);
+  return [...cpuEvidence(metrics), ...others][0] ?? null;
+}
+
+/**
+ * Whether the run failed only because k6 had too few VUs, which is no result about the server.
+ * @param {object} metrics
+ * @param {?Bottleneck} bottleneck
+ * @returns {boolean}
+ */
+export function lackedOnlyVus(metrics, bottleneck) {
+  return bottleneck?.kind === 'generator' &&
+    thresholdsOf(metrics).every(({ metric, ok }) => ok || metric === 'dropped_iterations');
+}
