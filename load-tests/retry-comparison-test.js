@@ -21,7 +21,7 @@ import {
   allOf, countLedger, countPurchase, ledgerThresholds, openLoadThresholds, reportOnly, series,
 } from './lib/metrics.js';
 import { readParameters } from './lib/parameters.js';
-import { POLICIES as ALL } from './lib/policies.js';
+import { POLICIES as ALL, SHARED_LEASES } from './lib/policies.js';
 import { uniqueProduct } from './lib/products.js';
 import { runOptions } from './lib/run.js';
 import { millisecondsOf } from './lib/settings.js';
@@ -97,8 +97,17 @@ function fairnessOf(metrics, retry, { decided }) {
   return retry !== 'none' && squares > 0 ? sum * sum / (decided * squares) : null;
 }
 
+/**
+ * @param {object[]} rows
+ * @returns {object[]} Without `fifo`, unless it is the only policy.
+ */
+function ranked(rows) {
+  return rows.length > 1 ? rows.filter(({ retry }) => retry !== 'fifo') : rows;
+}
+
 /** Compares only the policies that served the most purchases: giving up saves retries, too. */
-function passed(rows) {
+function passed(all) {
+  const rows = ranked(all);
   const served = ({ outcomes, purchases }) => (outcomes.sold + outcomes.sold_out) / purchases;
   const most = Math.max(...rows.map(served));
   const candidates = rows.filter((row) => served(row) === most);
@@ -126,15 +135,15 @@ export function handleSummary(data) {
       fairness: fairnessOf(data.metrics, retry, facts),
     }),
     passed,
-    winner: (rows) => winnerOf(rows, 'retry', (row) => row.success_ratio),
+    winner: (rows) => winnerOf(ranked(rows), 'retry', (row) => row.success_ratio),
     columns: [
       column.purchases, column.sold, column.soldOut, column.busy, column.other,
       ['success', (row) => row.success_ratio], column.contention, column.retries, ...column.waits,
       ['fairness', ({ retry, fairness }) => (retry === 'none' ? '-' : fairness)], column.audit,
     ],
     notes: [
-      'Fairness is Jain\'s index over all wait times:',
-      `${IDEAL_FAIRNESS.toFixed(2)} if each burst is served back to back.`,
+      `Fairness is Jain's index over all wait times: ${IDEAL_FAIRNESS.toFixed(2)} if each burst is served back to back.`,
+      ...(POLICIES.length > 1 && POLICIES.includes('fifo') ? [`${SHARED_LEASES}, so it is not ranked.`] : []),
     ],
   });
 }

@@ -15,6 +15,7 @@ import {
   series,
 } from './lib/metrics.js';
 import { readParameters } from './lib/parameters.js';
+import { SHARED_LEASES } from './lib/policies.js';
 import { uniqueProduct } from './lib/products.js';
 import { runOptions } from './lib/run.js';
 import { millisecondsOf } from './lib/settings.js';
@@ -142,6 +143,7 @@ export function handleSummary(data) {
       ...strategies.map(({ name, expected, available, reason }) => (
         available ? `${name}: ${expected}` : `${name} was skipped (not available): ${reason}`
       )),
+      ...(PARAMETERS.retry === 'fifo' ? [`${SHARED_LEASES}, which favours locks. To rank them, use RETRY=notify.`] : []),
       ...(untried.length > 0 ? [`STOPPED EARLY: ${untried.join(', ')} did not run.`] : []),
     ],
   });

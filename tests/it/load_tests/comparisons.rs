@@ -25,7 +25,7 @@ async fn comparisons_name_a_correct_winner_and_link_to_their_products() {
     let server = Server::start(&[]);
     // k6 interrupts the purchases of a turn shortly after their WAIT.
     let locks = ["LOCKS=none, mutex ,,atomic,", "RATE=4", "DURATION=1s", "WAIT=4s", "TTL=60s"];
-    let policies = ["POLICIES= none, fifo", "RATE=10", "DURATION=1s", "WAIT=7s", "DELAY=200ms"];
+    let policies = ["POLICIES= none, notify,fifo", "RATE=10", "DURATION=1s", "WAIT=7s", "DELAY=200ms"];
     let (locks, policies) = tokio::join!(
         k6(&server.url, "strategy-comparison-test.js", &locks),
         k6(&server.url, "retry-comparison-test.js", &policies)
@@ -36,10 +36,12 @@ async fn comparisons_name_a_correct_winner_and_link_to_their_products() {
     let ranking = locks.text.lines().find(|line| line.starts_with("Winner: ")).unwrap();
     assert!(ranking.contains("`mutex`") && ranking.contains("`atomic`"), "{ranking}");
 
-    let policies = policies.assert_exit_code(0).assert_output("\nWinner: `fifo` (");
-    let policies = policies.assert_verdict("PASS: `fifo` served the most purchases");
-    assert_eq!(policies.report["winner"], "fifo");
-    assert_eq!(policies.column("retry"), ["none", "fifo"]);
+    let policies = policies.assert_exit_code(0).assert_output("\nWinner: `notify` (");
+    let policies = policies.assert_verdict("PASS: `notify` served the most purchases");
+    // `fifo` serves as many, but is not ranked.
+    let policies = policies.assert_output("ahead of `none` (");
+    assert_eq!(policies.report["winner"], "notify");
+    assert_eq!(policies.column("retry"), ["none", "notify", "fifo"]);
     let fairness = policies.column("fairness");
     assert!(fairness[0].is_null(), "without retries, there are no waits: {}", policies.text);
     assert!(fairness[1].as_f64().is_some_and(|it| it > 0.0 && it <= 1.0), "{}", policies.text);
