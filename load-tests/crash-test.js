@@ -106,7 +106,8 @@ export function teardown(products) {
 export function handleSummary(data) {
   const recovered = statistic(data.metrics, 'recoveries', {}, 'count');
   const slowest = recovered > 0 ? statistic(data.metrics, 'recovery_time', {}, 'max') : null;
-  const unblocked = factsOf(data.metrics).outcomes.busy > 0 ? '' : '; no purchase was blocked by a crash';
+  const { outcomes, contention } = factsOf(data.metrics);
+  const unblocked = outcomes.busy > 0 || contention > 0 ? '' : '; no purchase was blocked by a crash';
   return summaryOfOne(data, {
     experiment: `crash-test: ${counted(CRASHES, 'crash', 'crashes')} at ${STEP}, TTL ${TTL_MS} ms, ` +
       `${RATE} purchases/s of background load`,
@@ -118,7 +119,7 @@ export function handleSummary(data) {
     more: [
       [],
       ['recoveries', recovered, `of ${counted(CRASHES, 'crash', 'crashes')}`],
-      ['recovery max', ms(slowest, ' ms'), `the lock expires after ${TTL_MS} ms`],
+      ['recovery max', ms(slowest, ' ms'), `from a crash to the next sale, with a TTL of ${TTL_MS} ms`],
     ],
   });
 }

@@ -28,7 +28,7 @@ const TTL_MS = milliseconds('TTL', '4s');
 const PAUSE_MS = 300;
 if (TTL_MS < 4 * PAUSE_MS) throw new Error(`TTL must be at least ${4 * PAUSE_MS}ms, not ${TTL_MS}ms`);
 
-/** Carts that waited for as long as a lease lasts. */
+/** Carts that waited for a held lock for as long as a lease lasts. */
 const deadlocks = new Counter('deadlocks');
 
 function makeCart(names, ttlMs) {
@@ -87,7 +87,7 @@ export default guarded(function buy({ product, startAt }) {
   waitFor(startAt);
   const receipt = purchase(cart, `${product}-${Math.floor(buyer / 2)}`);
   countPurchase(cart, receipt);
-  deadlocks.add(receipt.wait_ms >= TTL_MS ? 1 : 0, cart.tags);
+  deadlocks.add(receipt.wait_ms >= TTL_MS && receipt.contended !== false ? 1 : 0, cart.tags);
 });
 
 export function teardown({ product }) {
@@ -105,7 +105,7 @@ export function handleSummary(data) {
     experiment: `deadlock-test: ${counted(PAIRS, 'pair')} of carts, order=${ORDER}, TTL ${TTL_MS} ms`,
     lock: LOCK,
     facts: { order: ORDER, deadlocks: deadlocked },
-    more: [['deadlocks', deadlocked, 'carts that waited for a lease to expire']],
+    more: [['deadlocks', deadlocked, 'carts that waited a whole TTL for a lock']],
     passed: () => `no deadlock; ${outcomes.sold} of ${counted(purchases, 'cart')} sold, none oversold`,
   });
 }

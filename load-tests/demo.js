@@ -98,9 +98,9 @@ export const options = {
  */
 function request(method, path) {
   const response = http.request(method, BASE_URL + path, null, { headers: HEADERS, ...RESPONSES });
-  if (response.status === 0) exec.test.abort(`No server answers at ${SHOWN_URL}. Start one with 'make run', or set BASE_URL`);
-  if (response.status === 401) exec.test.abort('Set ADMIN_TOKEN to the --admin-token of the server');
-  if (response.status !== 200) exec.test.abort(`${SHOWN_URL}${path} returned ${response.status}: ${response.body}`);
+  if (response.status === 0) exec.test.abort(`No server answers at ${SHOWN_URL} (${response.error}). Start one with 'make run', or set BASE_URL`);
+  const hint = response.status === 401 ? ' Set ADMIN_TOKEN to the --admin-token of the server, if it has one.' : '';
+  if (response.status !== 200) exec.test.abort(`${SHOWN_URL}${path} returned ${response.status}: ${response.body}${hint}`);
   return response;
 }
 

@@ -11,7 +11,7 @@ import { Counter } from 'k6/metrics';
 import { isKept, isProductLost, makeOrder, purchase, readLedgers, reset } from './lib/client.js';
 import { seconds, text, wholeNumber } from './lib/config.js';
 import { guarded } from './lib/errors.js';
-import { statistic } from './lib/facts.js';
+import { factsOf, statistic } from './lib/facts.js';
 import { registerOptions } from './lib/load-flags.js';
 import {
   allOf, countLedger, countPurchase, countVu, everyVu, ledgerThresholds, reportOnly,
@@ -113,13 +113,13 @@ export function handleSummary(data) {
   const count = (name) => statistic(data.metrics, name, {}, 'count');
   const facts = { sales_gone: count('sales_gone'), outages_survived: count('outages_survived') };
   const isLost = count('products_lost') > 0;
-  const hasFailedOver = isLost || facts.outages_survived > 0;
+  const hadOutage = isLost || factsOf(data.metrics).outcomes.unavailable > 0;
   return summaryOfOne(data, {
     experiment: `failover-test: ${counted(VUS, 'client')} for ${DURATION_S} s`,
     lock: LOCK,
     product: data.setup_data?.product,
     facts,
-    passed: () => `no confirmed sale was lost in the failover; ${salesUnderLoadOf(data.metrics)}`,
+    passed: () => `no confirmed sale was lost across an outage; ${salesUnderLoadOf(data.metrics)}`,
     failed: (reasons) => (
       isLost ? `the store lost the product and ${counted(facts.sales_gone, 'confirmed sale')}` : reasons
     ),
@@ -128,6 +128,6 @@ export function handleSummary(data) {
       ['sales lost', facts.sales_gone, 'confirmed to a client, but missing afterwards'],
       ['recoveries', facts.outages_survived, 'times that a client bought again after an outage'],
     ],
-    notes: hasFailedOver ? [] : ['No failover occurred. Run scripts/fail-over during the test.'],
+    notes: hadOutage ? [] : ['No purchase found the store unavailable. Run scripts/fail-over during the test.'],
   });
 }

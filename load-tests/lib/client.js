@@ -44,7 +44,8 @@ function required(response) {
   if (response.status === 0) {
     abort(`no response from ${SHOWN_URL} (${response.error}): start locklab there, or set BASE_URL`);
   }
-  if (response.status === 401) {
+  // A proxy may require a login of its own.
+  if (response.status === 401 && problemOf(response).kind === 'unauthorized') {
     abort(`${SHOWN_URL} requires its --admin-token: ` +
       `${ADMIN_TOKEN ? 'ADMIN_TOKEN does not match' : 'set ADMIN_TOKEN'}`);
   }

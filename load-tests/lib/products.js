@@ -53,7 +53,7 @@ export function openProducts(count, stock, lock) {
   }
   const sold = readStocks(names, lock).find((it) => it.sold > 0);
   if (START_AT && sold) { // nobody may have begun yet
-    exec.test.abort(`${sold.product_id} has sales from an earlier run: reset it with setup.js`);
+    exec.test.abort(`${sold.product_id} already has sales: reset it with setup.js`);
   }
   return names;
 }

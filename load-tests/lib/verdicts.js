@@ -28,8 +28,8 @@ const REASONS = {
   sales_gone: (n) => `${counted(n, 'confirmed sale')} lost`,
   exceptions: (n) => `${counted(n, 'iteration')} threw an exception`,
   promise_kept: () => 'guarantee not met',
-  deadlocks: (n) => `${counted(n, 'cart')} deadlocked`,
-  recoveries: (n, threshold) => `the lock was freed in time after ${n} of ${counted(Number(threshold.split('==')[1]), 'crash', 'crashes')}`,
+  deadlocks: (n) => `${counted(n, 'cart')} waited a whole TTL for a lock, as in a deadlock`,
+  recoveries: (n, threshold) => `the next purchase succeeded in time after ${n} of ${counted(Number(threshold.split('==')[1]), 'crash', 'crashes')}`,
   recovery_time: (time) => `recovery took ${ms(time, ' ms')}`,
   audits_ok: (_, __, ledger) => (ledger ? 'audit failed' : 'the ledger was not read'),
   sold_share: (ratio, threshold) => (
@@ -43,9 +43,9 @@ const REASONS = {
   checks: (ratio) => `${percent(1 - ratio)} of checks failed`,
   ttl_violations: (n) => counted(n, 'TTL violation'),
   expiry_tested: () => 'no expiry was put to the test',
-  outages_survived: () => 'no failover occurred',
+  outages_survived: () => 'no client bought again after an outage',
   server_memory_growth_bytes: (bytes) => `memory grew by ${cellOf(bytes / 2 ** 20)} MB`,
-  server_open_fds_growth: (n) => `${counted(n, 'file descriptor')} leaked`,
+  server_open_fds_growth: (n) => `open files grew by ${n}`,
   vus_done: () => 'not every VU finished',
   judged: () => 'not every strategy was checked',
 };

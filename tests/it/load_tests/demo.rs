@@ -104,7 +104,7 @@ async fn demo_script_runs_as_written() {
 async fn the_k6_demo_says_why_it_cannot_start() {
     let _cpu = reserve(Share::Core).await;
     let run = k6("http://127.0.0.1:1", "demo.js", &[]).await;
-    run.assert_exit_code(ABORTED).assert_output("No server answers at http://127.0.0.1:1.");
+    run.assert_exit_code(ABORTED).assert_output("No server answers at http://127.0.0.1:1 (dial");
     let server = Server::start(&["--admin-token=sesame"]);
     let run = k6(&server.url, "demo.js", &[]).await;
     run.assert_exit_code(ABORTED).assert_output("Set ADMIN_TOKEN");

@@ -74,7 +74,7 @@ async fn run_without_a_failover_fails() {
     let server = Server::start(&[]);
     let short = ["VUS=2", "DURATION=1s", "DELAY=100ms", "TTL=60s"];
     let run = k6(&server.url, "failover-test.js", &short).await;
-    let run = run.assert_crossed_only(&["outages_survived"]);
+    let run = run.assert_crossed_only(&["outages_survived"]).assert_output("Run scripts/fail-over");
     assert!(run.report["outcomes"]["sold"].as_u64() > Some(0), "{}", run.text);
 }
 
@@ -94,7 +94,7 @@ async fn losing_the_product_loses_every_sale() {
     let sold = &run.report["outcomes"]["sold"];
     let verdict = format!("FAIL: the store lost the product and {sold} confirmed sales");
     let run = run.assert_verdict(&verdict);
-    assert!(!run.text.contains("No failover occurred"), "{}", run.text);
+    assert!(!run.text.contains("Run scripts/fail-over"), "{}", run.text);
 }
 
 /// A server that returns another order for a repeated key has lost the sale.
