@@ -24,9 +24,32 @@ const PHASE_S = 15;
 const PHASES = ['before', 'during', 'after'];
 
 const addedLatency = new Gauge('added_latency', true);
+const holdTime = new Trend('hold_time', true);
 const contention = new Rate('contention');
 const retries = new Trend('retries_per_purchase');
 const ttlViolations = new Rate('ttl_violation_rate');
+
+/** @param {number} ratio */
+const percent = (ratio) => `${Math.round(100 * ratio)}%`;
+
+/** The rows of the summary. Each must be below `calm` without the spike, and above `spike` during it. */
+const FIGURES = [
+  { metric: 'hold_time', title: 'mean hold time', statistic: 'avg', format: (ms) => `${Math.round(ms)} ms` },
+  { metric: 'contention', title: 'contention', statistic: 'rate', format: percent, calm: 0.25, spike: 0.5 },
+  { metric: 'retries_per_purchase', title: 'retries per purchase', statistic: 'avg', format: (mean) => mean.toFixed(1), calm: 0.5, spike: 1 },
+  { metric: 'ttl_violation_rate', title: 'TTL violations', statistic: 'rate', format: percent, calm: 0.05, spike: 0.1 },
+];
+
+/**
+ * @param {{statistic: string, calm?: number, spike?: number}} figure
+ * @param {string} phase
+ * @returns {string}
+ */
+function thresholdOf({ statistic, calm, spike }, phase) {
+  // k6 reports a phase's figure only if it has a threshold.
+  if (calm === undefined) return `${statistic}>=0`;
+  return phase === 'during' ? `${statistic}>${spike}` : `${statistic}<${calm}`;
+}
 
 export const options = {
   tags: { testid: `latency-${Date.now().toString(36)}` },
@@ -35,11 +58,9 @@ export const options = {
   }])),
   thresholds: {
     checks: ['rate==1'],
-    ...Object.fromEntries(PHASES.flatMap((phase) => [
-      [`contention{phase:${phase}}`, [phase === 'during' ? 'rate>0.5' : 'rate<0.25']],
-      [`retries_per_purchase{phase:${phase}}`, [phase === 'during' ? 'avg>1' : 'avg<0.5']],
-      [`ttl_violation_rate{phase:${phase}}`, [phase === 'during' ? 'rate>0.1' : 'rate<0.05']],
-    ])),
+    ...Object.fromEntries(PHASES.flatMap((phase) => FIGURES.map((figure) => [
+      `${figure.metric}{phase:${phase}}`, [thresholdOf(figure, phase)],
+    ]))),
   },
 };
 
@@ -56,7 +77,7 @@ function request(method, path) {
   return response;
 }
 
-/** @returns {{product: string}} */
+/** @returns {{product: string, baselineMs: number}} */
 export function setup() {
   if (exec.test.options.scenarios.default) {
     exec.test.abort('Omit --vus, --duration, --iterations and --stage: this script has its own scenarios');
@@ -67,7 +88,7 @@ export function setup() {
   const product = `latency-${Math.random().toString(36).slice(2, 10)}`;
   request('POST', `/reset?product=${product}&stock=1000&lock=safe&keep=1d`);
   console.log(`Open /live, or the overview in Grafana. Each purchase sends ${QUERY}`);
-  return { product };
+  return { product, baselineMs: redis.latency_ms };
 }
 
 /** @param {{product: string}} data */
@@ -81,7 +102,75 @@ export default function purchase({ product }) {
   const response = http.post(`${BASE_URL}/purchase?product=${product}&${QUERY}`, null, PARAMS);
   if (!check(response, { 'every purchase completed': ({ status }) => status === 200 })) return;
   const reply = response.json();
+  if (reply.lock_acquired) holdTime.add(reply.hold_ms, { phase });
   contention.add(reply.contended, { phase });
   retries.add(reply.retries, { phase });
   ttlViolations.add(reply.ttl_violated, { phase });
+}
+
+/**
+ * @param {object} metrics
+ * @param {string} phase
+ * @returns {boolean}
+ */
+function hasRun(metrics, phase) {
+  const { passes, fails } = metrics[`contention{phase:${phase}}`]?.values ?? {};
+  return passes + fails > 0;
+}
+
+/**
+ * @param {object} metrics
+ * @param {{metric: string, statistic: string, format: function(number): string}} figure
+ * @param {string} phase
+ * @returns {string}
+ */
+function cellOf(metrics, { metric, statistic, format }, phase) {
+  const value = metrics[`${metric}{phase:${phase}}`]?.values[statistic];
+  // No purchase may have got the lock, and then k6 reports a hold of 0.
+  const isMeasured = hasRun(metrics, phase) && value !== undefined && (metric !== 'hold_time' || value > 0);
+  return isMeasured ? format(value) : 'n/a';
+}
+
+/**
+ * @param {object} data The argument of `handleSummary`.
+ * @returns {string[]} The verdict, and its reasons.
+ */
+function conclusionOf({ metrics, state, setup_data: setupData }) {
+  const isCrossed = (name) => Object.values(metrics[name]?.thresholds ?? {}).some(({ ok }) => !ok);
+  if (!setupData || state.testRunDurationMs < 1000 * (PHASES.length * PHASE_S - 1)) {
+    return ["INCOMPLETE: the run stopped early. See k6's log for the cause."];
+  }
+  if (!metrics.checks?.thresholds) return ['NOT JUDGED: the thresholds are disabled.'];
+  const crossedIn = (phase) => FIGURES.filter(({ metric }) => isCrossed(`${metric}{phase:${phase}}`));
+  const reasons = PHASES.flatMap((phase) => crossedIn(phase).map((figure) => (
+    `${figure.title} ${phase} the spike: ${cellOf(metrics, figure, phase)}, expected ` +
+    `${phase === 'during' ? `over ${figure.format(figure.spike)}` : `under ${figure.format(figure.calm)}`}`
+  )));
+  if (isCrossed('checks')) reasons.unshift(`purchases that did not return 200: ${metrics.checks.values.fails}`);
+  if (reasons.length === 0) {
+    return [
+      `PASS: with Redis ${SPIKE_MS} ms away, contention, retries and TTL violations rose, and fell again afterwards.`,
+      'Neither the load nor the work changed. Size a TTL for your worst latency, and use fencing for longer spikes.',
+    ];
+  }
+  const details = reasons.map((reason) => `  ${reason}`);
+  if (crossedIn('before').length === 0) return ['FAIL: the run did not show the effect of a spike.', ...details];
+  const cause = setupData.baselineMs > 0
+    ? `The server already adds ${setupData.baselineMs} ms to each round trip. ${RESTART}.`
+    : 'Without the spike, a hold must take well under the 100 ms between two purchases. Use a Redis nearby, and an idle machine.';
+  return ['FAIL: the lock was under strain even before the spike.', ...details, cause];
+}
+
+/**
+ * Replaces k6's summary, which would sort the phases by name.
+ * @param {object} data
+ * @returns {{stdout: string}}
+ */
+export function handleSummary(data) {
+  const row = (title, cells) => `  ${title.padEnd(22)}${cells.map((cell) => cell.padStart(9)).join('')}`;
+  const table = [
+    row('spike', PHASES),
+    ...FIGURES.map((figure) => row(figure.title, PHASES.map((phase) => cellOf(data.metrics, figure, phase)))),
+  ];
+  return { stdout: ['', ...conclusionOf(data), ...(data.setup_data ? ['', ...table] : []), ''].join('\n') };
 }

@@ -40,22 +40,30 @@ async fn lesson_says_how_to_start_the_relays() {
     run.assert_exit_code(ABORTED).assert_output("make run LATENCY=0");
 }
 
-/// The stub accepts the spike, but its purchases show no effect.
+/// The stubs accept the spike. One never shows contention, and the other always does.
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn lesson_passes_only_with_the_effects_of_its_spike() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&["--latency=0"]);
-    let mut response = answer();
-    response["backends"] = json!([{"name": "redis", "latency_ms": 0}]);
-    response["contended"] = json!(false);
-    let stub = Stub::start(&response).await;
-    let [real, control] = [&server.url, &stub.url].map(|url| k6(url, "latency-test.js", &[]));
-    let (real, control) = tokio::join!(real, control);
-    real.assert_exit_code(0);
-    let control = control.assert_exit_code(THRESHOLD_CROSSED);
-    for threshold in ["rate>0.5", "avg>1", "rate>0.1"] {
-        assert!(control.text.contains(&format!("✗ '{threshold}'")), "{}", control.text);
-    }
+    let stub = async |latency_ms: u32, contended: bool| {
+        let mut response = answer();
+        response["backends"] = json!([{"name": "redis", "latency_ms": latency_ms}]);
+        response["contended"] = json!(contended);
+        Stub::start(&response).await
+    };
+    let (calm, far) = (stub(0, false).await, stub(20, true).await);
+    let [real, calm, far] =
+        [&server.url, &calm.url, &far.url].map(|url| k6(url, "latency-test.js", &[]));
+    let (real, calm, far) = tokio::join!(real, calm, far);
+    real.assert_exit_code(0).assert_verdict("PASS: ").assert_output("before   during    after");
+    calm.assert_exit_code(THRESHOLD_CROSSED)
+        .assert_verdict("FAIL: the run did not show the effect")
+        .assert_output("contention during the spike: 0%, expected over 50%")
+        .assert_output("retries per purchase during the spike: 0.0, expected over 1.0")
+        .assert_output("TTL violations during the spike: 0%, expected over 10%");
+    far.assert_exit_code(THRESHOLD_CROSSED)
+        .assert_output("contention before the spike: 100%, expected under 25%")
+        .assert_output("The server already adds 20 ms");
 }
