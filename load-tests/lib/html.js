@@ -9,21 +9,53 @@ export function escaped(value) {
 }
 
 const STYLE = `
+  :root { color-scheme: light dark; }
   body { font: 15px/1.5 system-ui, sans-serif; margin: 2em auto; max-width: 75em; padding: 0 1em; }
-  table { border-collapse: collapse; margin: 1em 0; font-variant-numeric: tabular-nums; }
-  th, td { border-bottom: 1px solid #8884; padding: 0.2em 0.8em; text-align: right; }
-  th:first-child, td:first-child, .left td { text-align: left; }
+  h1 { font-size: clamp(1.15em, 4vw, 1.6em); line-height: 1.3; }
+  h1, p { overflow-wrap: anywhere; }
+  p { margin: 0.4em 0; }
+  .scroll { margin: 1.2em 0; overflow-x: auto; }
+  table { border-collapse: collapse; font-variant-numeric: tabular-nums; }
+  tr { border-bottom: 1px solid #8884; }
+  tbody + tbody { border-top: 2px solid #8888; }
+  th, td { padding: 0.2em clamp(0.3em, 1vw, 0.7em); text-align: right; vertical-align: baseline; }
+  td { white-space: nowrap; }
+  th:first-child, td:first-child { text-align: left; }
+  .facts td:last-child { text-align: left; white-space: normal; }
+  .thresholds th, .thresholds td { text-align: left; }
+  .thresholds td:first-child { overflow-wrap: anywhere; white-space: normal; }
   .failed { color: #b00020; }
-  :root { color-scheme: light dark; }`;
+  @media (prefers-color-scheme: dark) { .failed { color: #ff8a80; } }`;
+
+/**
+ * @param {string} line
+ * @returns {string} With its names in backticks as code.
+ */
+function marked(line) {
+  return escaped(line).replace(/`([^`]+)`/g, '<code>$1</code>');
+}
 
 function rowOf(cells, kind) {
   return `<tr>${cells.map((it) => `<${kind}>${escaped(it)}</${kind}>`).join('')}</tr>`;
 }
 
+/**
+ * @param {string} kind The table's class.
+ * @param {string} content
+ * @returns {string} A table that scrolls by itself if the screen is too narrow for it.
+ */
+function scrolling(kind, content) {
+  return `<div class="scroll"><table class="${kind}">${content}</table></div>`;
+}
+
+/** A table without a header has a name, a value and maybe a remark in each row. An empty row begins a group. */
 function tableOf({ header, rows }) {
-  const head = header ? `<thead>${rowOf(header, 'th')}</thead>` : '';
-  const body = rows.filter((cells) => cells.length > 0).map((cells) => rowOf(cells, 'td'));
-  return `<table>${head}<tbody>${body.join('\n')}</tbody></table>`;
+  if (header) {
+    const body = rows.map((cells) => rowOf(cells, 'td')).join('\n');
+    return scrolling('comparison', `<thead>${rowOf(header, 'th')}</thead><tbody>${body}</tbody>`);
+  }
+  const body = rows.map(([name, value, remark = '']) => (name ? rowOf([name, value, remark], 'td') : '</tbody><tbody>'));
+  return scrolling('facts', `<tbody>${body.join('\n')}</tbody>`);
 }
 
 function thresholdsOf(thresholds) {
@@ -31,8 +63,8 @@ function thresholdsOf(thresholds) {
     const cells = rowOf([metric, threshold, value, ok ? 'passed' : 'failed'], 'td');
     return ok ? cells : cells.replace('<tr>', '<tr class="failed">');
   });
-  const head = rowOf(['metric', 'threshold', 'value', ''], 'th');
-  return `<table class="left"><thead>${head}</thead><tbody>${rows.join('\n')}</tbody></table>`;
+  const head = rowOf(['metric', 'threshold', 'value', 'result'], 'th');
+  return scrolling('thresholds', `<thead>${head}</thead><tbody>${rows.join('\n')}</tbody>`);
 }
 
 export function htmlOf({ report, headlines: [verdict, ...more], table, notes }) {
@@ -42,7 +74,7 @@ export function htmlOf({ report, headlines: [verdict, ...more], table, notes }) 
     : '';
   const body = table ? [
     tableOf(table),
-    ...notes.map((note) => `<p>${escaped(note)}</p>`),
+    ...notes.map((note) => `<p>${marked(note)}</p>`),
     thresholds ? thresholdsOf(thresholds) : '',
   ] : [];
   return `<!DOCTYPE html>
@@ -55,8 +87,8 @@ export function htmlOf({ report, headlines: [verdict, ...more], table, notes }) 
 </style>
 </head>
 <body>
-<h1${verdict.startsWith('PASS') ? '' : ' class="failed"'}>${escaped(verdict)}</h1>
-${[...more, ...titleOf(report)].map((line) => `<p>${escaped(line)}</p>`).join('\n')}
+<h1${verdict.startsWith('PASS') ? '' : ' class="failed"'}>${marked(verdict)}</h1>
+${[...more, ...titleOf(report)].map((line) => `<p>${marked(line)}</p>`).join('\n')}
 <p>Run ${escaped(report.run_id)}, ${escaped(report.duration_ms / 1000)} s${links}</p>
 ${body.join('\n')}
 </body>
