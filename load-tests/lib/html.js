@@ -18,13 +18,13 @@ const STYLE = `
   table { border-collapse: collapse; font-variant-numeric: tabular-nums; }
   tr { border-bottom: 1px solid #8884; }
   tbody + tbody { border-top: 2px solid #8888; }
-  th, td { padding: 0.2em clamp(0.3em, 1vw, 0.7em); text-align: right; vertical-align: baseline; }
-  td { white-space: nowrap; }
+  th, td { padding: 0.2em clamp(0.3em, 1vw, 0.7em); text-align: right; vertical-align: baseline; white-space: nowrap; }
   th:first-child, td:first-child { text-align: left; }
   .facts td:last-child { text-align: left; white-space: normal; }
   .thresholds th, .thresholds td { text-align: left; }
   .thresholds td:first-child { overflow-wrap: anywhere; white-space: normal; }
   .failed { color: #b00020; }
+  @media (max-width: 30em) { table { font-size: 13px; } }
   @media (prefers-color-scheme: dark) { .failed { color: #ff8a80; } }`;
 
 /**
