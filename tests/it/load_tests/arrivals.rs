@@ -1,0 +1,109 @@
+//! The arrivals of an open model, and the share of its clients that must buy.
+
+use serde_json::json;
+
+use super::stub_servers::{Purchase, Stub};
+use crate::support::{
+    cpu_budget::{Share, reserve},
+    k6::{ABORTED, answer, k6},
+};
+
+const NO_LATENCY_LIMITS: [&str; 3] = ["P95_MS=60000", "P99_MS=60000", "SLOW_MS=60000"];
+const BUSY: &str = r#"{"outcome": "busy", "retries": 0, "wait_ms": 0, "contended": true}"#;
+
+/// The bounds are over six standard deviations wide. A dropped iteration does not move them.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn poisson_arrivals_keep_the_rate_and_pick_products_at_random() {
+    let _cpu = reserve(Share::Core).await;
+    let stub = Stub::start(&answer()).await;
+    let load = ["ARRIVALS=poisson", "RATE=50", "DURATION=4s", "PRODUCTS=2", "VUS=200"];
+    let run = k6(&stub.url, "high-load-test.js", &load).await.assert_output("Arrivals: poisson");
+    let count = |name: &str| run.report["metrics"][name]["values"]["count"].as_f64().unwrap_or(0.0);
+    let scheduled = count("iterations") + count("dropped_iterations");
+    assert!((1999.0..=2001.0).contains(&scheduled), "{scheduled}: {}", run.text);
+    let share = count("purchases") / count("iterations");
+    assert!((0.05..0.15).contains(&share), "{share}: {}", run.text);
+    let products: Vec<_> = stub.purchases().iter().map(|it| it["product_id"].clone()).collect();
+    assert!(products.iter().any(|it| *it != products[0]), "{products:?}");
+    // In turn, a product comes at most twice in a row.
+    assert!(products.windows(3).any(|it| it[0] == it[1] && it[1] == it[2]), "{products:?}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn every_load_script_takes_arrivals_and_min_sold() {
+    let _cpu = reserve(Share::Core).await;
+    let stub = Stub::with_purchases(&answer(), |_| Purchase::Body(BUSY)).await;
+    let load = ["RATE=20", "SPIKE_RATE=20", "MAX_RATE=40", "DURATION=2s", "PRODUCTS=1"];
+    let variables = [&load[..], &["ARRIVALS=poisson", "MIN_SOLD=99%"]].concat();
+    for script in ["high-load-test.js", "breakpoint-test.js", "spike-test.js", "soak-test.js"] {
+        let run = k6(&stub.url, script, &variables).await.assert_crossed("sold_share");
+        assert_eq!(run.assert_output("One in 10 iterations").report["arrivals"], "poisson");
+    }
+}
+
+#[tokio::test]
+async fn poisson_arrivals_reject_the_load_flags() {
+    let _cpu = reserve(Share::Core).await;
+    let stub = Stub::start(&answer()).await;
+    let flags = ["ARRIVALS=poisson", "--vus=2", "--duration=1s"];
+    let run = k6(&stub.url, "high-load-test.js", &flags).await.assert_exit_code(ABORTED);
+    run.assert_verdict("ABORTED: with ARRIVALS=poisson, this script has its own scenarios");
+    assert!(stub.purchases().is_empty());
+}
+
+/// The stub sells to the first of four clients, and turns the others away.
+#[tokio::test]
+async fn min_sold_counts_the_clients_that_came_while_there_was_stock() {
+    let _cpu = reserve(Share::Core).await;
+    let run = async |stock_left: u32, variables: &[&str]| {
+        let mut response = answer();
+        response["initial"] = json!(1 + stock_left);
+        response["stock"] = json!(stock_left);
+        let first = |number| if number == 0 { Purchase::Normal } else { Purchase::Body(BUSY) };
+        let stub = Stub::with_purchases(&response, first).await;
+        let load = ["--vus=1", "--iterations=4", "PRODUCTS=1", "STOCK=1"];
+        k6(&stub.url, "high-load-test.js", &[&load[..], &NO_LATENCY_LIMITS, variables].concat())
+            .await
+    };
+    let share = "3 of 4 purchases (75%) turned away with stock left";
+    run(5, &[]).await.assert_exit_code(0).assert_output(share);
+    run(5, &["MIN_SOLD=25%"]).await.assert_exit_code(0);
+    let missed = run(5, &["MIN_SOLD=25.1%"]).await.assert_crossed_only(&["sold_share"]);
+    missed.assert_verdict("FAIL: 25% of clients bought while there was stock");
+    run(0, &["MIN_SOLD=100%"]).await.assert_exit_code(0);
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn even_arrivals_warn_if_they_hide_contention() {
+    let _cpu = reserve(Share::Core).await;
+    for (hold_ms, contended, is_hidden) in
+        [(400, false, true), (400, true, false), (1, false, false)]
+    {
+        let mut response = answer();
+        response["hold_ms"] = json!(hold_ms);
+        response["contended"] = json!(contended);
+        let stub = Stub::start(&response).await;
+        let load = ["RATE=2", "DURATION=1s", "PRODUCTS=1"];
+        let run = k6(&stub.url, "high-load-test.js", &load).await.assert_output("Arrivals: even");
+        assert_eq!(run.text.contains("set ARRIVALS=poisson"), is_hidden, "{}", run.text);
+    }
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn the_default_number_of_vus_covers_the_work() {
+    let _cpu = reserve(Share::Core).await;
+    let stub = Stub::start(&answer()).await;
+    for (work, vus) in [("DELAY=", 10), ("DELAY=1.5s", 16)] {
+        let load = [work, "RATE=4", "DURATION=3s", "PRODUCTS=1"];
+        let run = k6(&stub.url, "high-load-test.js", &load).await;
+        assert_eq!(run.report["metrics"]["vus_max"]["values"]["max"], vus, "{}", run.text);
+    }
+}
