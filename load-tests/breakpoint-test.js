@@ -91,7 +91,9 @@ export function handleSummary(data) {
   const judged = thresholdsOf(data.metrics);
   const why = ['dropped_iterations', 'checks', 'slow_purchases', 'exceptions']
     .filter((name) => judged.some(({ metric, ok }) => metric === name && !ok));
-  const bottleneck = bottleneckOf(data.metrics, { lock: LOCK, load: SHOP.schedule });
+  // What limits a ramp shows at its peak.
+  const load = SHOP.loadOf(data, counts.reduce((sum, count) => sum + count) / rate);
+  const bottleneck = bottleneckOf(data.metrics, { lock: LOCK, load });
   const broke = judged.length === 0 || lackedOnlyVus(data.metrics, bottleneck) ? null : why.length > 0;
   const peak = `${cellOf(rate)} purchases/s (${cellOf(offered)}/s offered)`;
   const notes = broke ? ['This test is expected to end with a break. k6 checks every 2 s, so it may have begun earlier.'] : [];
@@ -99,6 +101,7 @@ export function handleSummary(data) {
     experiment: `breakpoint-test: up to ${MAX_RATE} purchases/s within ${DURATION_S} s, ` +
       `${SHOP.about}`,
     ...SHOP.summary(data, DURATION_S, notes),
+    load,
     facts: { broke, broke_by: why, reached_rate: rate, offered_rate: offered, lock_bound: bottleneck?.kind === 'lock' },
     more: [
       [],

@@ -43,9 +43,16 @@ export function makeShop({ rate, products = 100, overheadS = 0.2 }) {
   const count = wholeNumber('PRODUCTS', products, 1, 1000);
   const workS = millisecondsOf('delay', MEMBERS.delay ?? 0) / 1000;
   const schedule = new Schedule({ rate, products: count, workS, overheadS });
+  /** What `bottleneckOf` needs of a load whose purchases were spread over at most `loadS` seconds. */
+  const loadOf = ({ metrics, state }, loadS) => {
+    const loadMs = Math.min(1000 * loadS, state.testRunDurationMs);
+    const utilization = Math.min(1, statistic(metrics, 'hold_sum', {}, 'count') / count / loadMs);
+    return { rate, vus: schedule.vus, workS, isRandom: IS_POISSON, utilization };
+  };
   return {
     count,
     schedule,
+    loadOf,
     about: `${counted(count, 'product')} ` +
       `${PRODUCT ? `of ${PRODUCT}` : `with ${counted(STOCK, 'unit')} each`}`,
     thresholds: {
@@ -59,21 +66,22 @@ export function makeShop({ rate, products = 100, overheadS = 0.2 }) {
     summary: (data, loadS, notes = []) => ({
       lock: LOCK,
       arrivals: flagLoad() && !IS_POISSON ? 'closed' : ARRIVALS,
-      load: schedule,
-      notes: [...notes, ...evenNotes(data, count, loadS), ...schedule.notes(), ...productNotes(count, LOCK)],
+      load: loadOf(data, loadS),
+      notes: [...notes, ...evenNotes(data.metrics, loadOf(data, loadS).utilization), ...schedule.notes(), ...productNotes(count, LOCK)],
     }),
     open() {
       const strategy = requireStrategy(LOCK);
       const names = openProducts(count, STOCK, LOCK);
       startIn(0);
-      return { names, waits: readServerWaits(strategy) };
+      return { names, waits: readServerWaits(strategy), readsStock: strategy.steps?.includes('read') };
     },
-    buy(order, { names }) {
+    buy(order, { names, readsStock }) {
       const product = names[schedule.product()];
       const receipt = purchase(order, product);
       countPurchase(order, receipt);
       countSoldShare(receipt.outcome, { product, lock: LOCK, stock: STOCK });
-      if (receipt.hold_ms > 0) holdSum.add(receipt.hold_ms);
+      // Optimistic locking holds nothing, but its sales collide for as long as their work lasts.
+      holdSum.add(receipt.hold_ms || (readsStock && receipt.outcome === 'sold' ? 1000 * workS : 0));
       return receipt;
     },
     /** Reads every ledger. */
@@ -86,16 +94,13 @@ export function makeShop({ rate, products = 100, overheadS = 0.2 }) {
 
 /**
  * Independent clients find a product busy for the share of the time in which it is busy. Even arrivals need not.
- * @param {object} data The argument of `handleSummary`.
- * @param {number} products
- * @param {number} loadS The planned length of the load.
+ * @param {object} metrics
+ * @param {number} busy That share.
  * @returns {string[]}
  */
-function evenNotes({ metrics, state }, products, loadS) {
+function evenNotes(metrics, busy) {
   if (IS_POISSON || flagLoad()) return [];
   const { decided, contention, retries, outcomes } = factsOf(metrics);
-  const loadMs = Math.min(1000 * loadS, state.testRunDurationMs);
-  const busy = Math.min(1, statistic(metrics, 'hold_sum', {}, 'count') / products / loadMs);
   // Without a lock, a collision is a retry or a conflict.
   const collided = contention ?? (retries + outcomes.conflict) / decided;
   if (!(busy >= BUSY_MIN && collided < busy / 2)) return [];

@@ -14,17 +14,25 @@ import { counted, ms, percent } from './text.js';
 const WAIT_MIN_MS = 1;
 /** The least share of the latency that a wait must make up. */
 const WAIT_SHARE_MIN = 0.25;
+/** The least share of the hold time that Locklab's own delay must make up. */
+const LAG_SHARE_MIN = 0.5;
 /** The least share of the purchases that a cause must turn away. */
 const TURNED_AWAY_MIN = 0.1;
+/** A lock that is held for this share of the time would serve hardly more clients if nothing else held them up. */
+const SATURATED = 0.75;
 
 /**
  * @typedef {object} Bottleneck
  * @property {'cpu' | 'pool' | 'lock' | 'generator'} kind
  * @property {string} name For "limited by …".
- * @property {number} share The share of the latency, or of the clients, that it cost.
  * @property {string[]} notes The evidence, and what helps.
  *
- * @typedef {{rate: number, vus: number, workS: number, isRandom: boolean}} OpenLoad
+ * @typedef {object} OpenLoad
+ * @property {number} rate
+ * @property {number} vus
+ * @property {number} workS
+ * @property {boolean} isRandom
+ * @property {number} utilization The share of the time for which a product was busy.
  */
 
 /**
@@ -42,7 +50,7 @@ function shareOfLatency(metrics, waitMs) {
  * @param {object} metrics
  * @returns {{scheduler_wait_ms: ?number, scheduler_wait_share: ?number, locklab_bound: ?boolean}} Null if not measured.
  */
-export function schedulerFacts(metrics) {
+function schedulerFacts(metrics) {
   const waitMs = statistic(metrics, 'scheduler_wait', {}, 'value');
   const share = shareOfLatency(metrics, statistic(metrics, 'scheduler_wait_per_purchase', {}, 'value'));
   return {
@@ -53,18 +61,44 @@ export function schedulerFacts(metrics) {
 }
 
 /**
+ * What a summary's JSON has of Locklab's CPU.
  * @param {object} metrics
+ * @param {?Bottleneck} bottleneck
+ * @returns {object}
+ */
+export function cpuFacts(metrics, bottleneck) {
+  return { ...schedulerFacts(metrics), ...(bottleneck?.kind === 'cpu' ? { locklab_bound: true } : {}) };
+}
+
+/**
+ * @param {object} metrics
+ * @param {boolean} isLockShort Whether the lock's capacity fell short, which makes the cause of a long hold matter.
  * @returns {Bottleneck[]}
  */
-function cpuEvidence(metrics) {
+function cpuEvidence(metrics, isLockShort) {
   const { scheduler_wait_ms: waitMs, scheduler_wait_share: share, locklab_bound: isBound } = schedulerFacts(metrics);
-  if (!isBound) return [];
-  const notes = [
-    `Locklab was saturated: new purchases and retries waited ${ms(waitMs, ' ms')} on average for its CPU, ` +
-      `which was ${percent(share)} of the latency.`,
-    'That delay is not the lock\'s. Raise Locklab\'s --servers, give it more CPU, or lower the load.',
-  ];
-  return [{ kind: 'cpu', name: 'Locklab\'s CPU', share, notes }];
+  const [lagMs, lagShare] = ['hold_lag', 'hold_lag_share'].map((name) => statistic(metrics, name, {}, 'value'));
+  const seen = [];
+  if (isBound) {
+    seen.push(`Locklab was saturated: new purchases and retries waited ${ms(waitMs, ' ms')} on average for its CPU, ` +
+      `which was ${percent(share)} of the latency.`);
+  }
+  if (isLockShort && lagMs >= WAIT_MIN_MS && lagShare >= LAG_SHARE_MIN) {
+    seen.push(`Lock holders waited ${ms(lagMs, ' ms')} on average for Locklab's CPU, which was ${percent(lagShare)} of the hold time.`);
+  }
+  const advice = 'That delay is not the lock\'s. Raise Locklab\'s --servers, give it more CPU, or lower the load.';
+  return seen.length > 0 ? [{ kind: 'cpu', name: 'Locklab\'s CPU', notes: [...seen, advice] }] : [];
+}
+
+/**
+ * The mean wait behind other purchases. Without contention, `wait_ms` is only round trips and Locklab's own queues.
+ * @param {object} metrics
+ * @returns {number}
+ */
+function queueingMs(metrics) {
+  const contendedMs = statistic(metrics, 'contended_wait_sum', {}, 'count') / (factsOf(metrics).decided || 1);
+  const poolMs = poolWaitsOf(metrics).reduce((sum, { waitMs }) => sum + waitMs, 0);
+  return Math.max(0, Math.min(contendedMs, statistic(metrics, 'lock_wait', {}, 'avg') - poolMs));
 }
 
 /**
@@ -72,16 +106,20 @@ function cpuEvidence(metrics) {
  * @returns {Bottleneck[]}
  */
 function poolEvidence(metrics) {
-  return poolWaitsOf(metrics).flatMap(({ backend, waitMs, timeouts }) => {
-    const waitShare = waitMs >= WAIT_MIN_MS ? shareOfLatency(metrics, waitMs) : 0;
-    if (waitShare < WAIT_SHARE_MIN && timeouts < TURNED_AWAY_MIN) return [];
-    const notes = [
-      `Purchases waited ${ms(waitMs, ' ms')} on average for a connection, which was ${percent(waitShare)} of the latency` +
+  const latencyMs = statistic(metrics, 'purchase_latency', {}, 'avg');
+  if (!(latencyMs > 0)) return [];
+  // Purchases also queue behind one that waits for a connection, and that queue has no upper bound.
+  const waitMinMs = Math.max(WAIT_MIN_MS, WAIT_SHARE_MIN * (latencyMs - queueingMs(metrics)));
+  const full = poolWaitsOf(metrics).filter(({ waitMs, timeouts }) => waitMs >= waitMinMs || timeouts > TURNED_AWAY_MIN);
+  return full.map(({ backend, waitMs, timeouts }) => ({
+    kind: 'pool',
+    name: `Locklab's ${backend} connection pool`,
+    notes: [
+      `Purchases waited ${ms(waitMs, ' ms')} on average for a connection` +
         `${timeouts > 0 ? `, and ${percent(Math.min(1, timeouts))} of them got none` : ''}.`,
       `That delay is not the lock's. Raise Locklab's --${backend}-pool-size, or lower the load.`,
-    ];
-    return [{ kind: 'pool', name: `Locklab's ${backend} connection pool`, share: Math.max(waitShare, timeouts), notes }];
-  });
+    ],
+  }));
 }
 
 /**
@@ -93,12 +131,11 @@ function poolEvidence(metrics) {
 export function waitAdvice(metrics, policy) {
   const longestMs = statistic(metrics, 'lock_wait', {}, 'max');
   const gaveUpAtOnce = allSettings().every(({ retry, wait_ms: waitMs }) => retry === 'none' && longestMs < 0.9 * waitMs);
-  return gaveUpAtOnce ? `With RETRY=${policy}, clients try again instead of giving up.`
+  return gaveUpAtOnce ? `With RETRY=${policy}, clients keep trying instead of giving up.`
     : 'To let clients wait for longer, raise WAIT.';
 }
 
 /**
- * Only contended purchases count. The others' `wait_ms` is round trips and Locklab's own queues.
  * @param {object} metrics
  * @param {string} [lock] Undefined in a comparison of strategies.
  * @returns {Bottleneck[]}
@@ -112,17 +149,14 @@ function lockEvidence(metrics, lock) {
   const gaveUp = count('contended_busy');
   if (gaveUp / decided > TURNED_AWAY_MIN) {
     const seen = `${gaveUp} of ${decided} purchases found the lock held and gave up, so latency hides the contention.`;
-    evidence.push({ ...cause, share: gaveUp / decided, notes: [seen, waitAdvice(metrics, 'notify')] });
+    evidence.push({ ...cause, notes: [seen, waitAdvice(metrics, 'notify')] });
   }
 
-  // A contended purchase may have waited for a connection, too.
-  const poolMs = poolWaitsOf(metrics).reduce((sum, { waitMs }) => sum + waitMs, 0);
-  const waitMs = Math.min(count('contended_wait_sum') / decided, statistic(metrics, 'lock_wait', {}, 'avg') - poolMs);
-  const share = shareOfLatency(metrics, waitMs);
+  const share = shareOfLatency(metrics, queueingMs(metrics));
   // Some queueing is normal below capacity. It limits only a closed loop, or a run that was too slow.
   const isTooSlow = thresholdsOf(metrics).some(({ metric, ok }) => !ok && /^(purchase_latency|slow_purchases)/.test(metric));
   if (share >= WAIT_SHARE_MIN && (isTooSlow || flagLoad() || count('dropped_iterations') > 0)) {
-    evidence.push({ ...cause, share, notes: [`Waiting behind other purchases was ${percent(share)} of the latency.`] });
+    evidence.push({ ...cause, notes: [`Waiting behind other purchases was ${percent(share)} of the latency.`] });
   }
   return evidence;
 }
@@ -135,8 +169,7 @@ function lockEvidence(metrics, lock) {
  * @returns {Bottleneck[]}
  */
 function generatorEvidence(metrics, load) {
-  const [dropped, started] = ['dropped_iterations', 'iterations'].map((name) => statistic(metrics, name, {}, 'count'));
-  if (!load || dropped === 0 || flagLoad()) return [];
+  if (!load || statistic(metrics, 'dropped_iterations', {}, 'count') === 0 || flagLoad()) return [];
   const [fastestMs, meanMs] = ['min', 'avg'].map((which) => statistic(metrics, 'purchase_latency', {}, which));
   // A purchase that is turned away does no work.
   const latencyMs = Math.min(meanMs, Math.max(fastestMs, 1000 * load.workS));
@@ -149,19 +182,26 @@ function generatorEvidence(metrics, load) {
       `queueing, and k6 had ${load.vus}.`,
     'That says nothing about the lock\'s capacity. Rerun with more VUs: -e VUS=…',
   ];
-  return [{ kind: 'generator', name: 'k6\'s VUs', share: dropped / (dropped + started), notes }];
+  return [{ kind: 'generator', name: 'k6\'s VUs', notes }];
 }
 
 /**
- * The cause that cost the most. A saturated CPU comes first, because it lengthens every other wait.
+ * A saturated CPU lengthens every other wait, and a full pool those for the lock. So the lock comes last,
+ * unless it was hardly ever free.
  * @param {object} metrics
  * @param {{lock?: string, load?: OpenLoad}} run
  * @returns {?Bottleneck}
  */
 export function bottleneckOf(metrics, { lock, load }) {
-  const others = [...poolEvidence(metrics), ...lockEvidence(metrics, lock), ...generatorEvidence(metrics, load)];
-  others.sort((a, b) => b.share - a.share);
-  return [...cpuEvidence(metrics), ...others][0] ?? null;
+  const ofLock = lockEvidence(metrics, lock);
+  const causes = [
+    ...cpuEvidence(metrics, ofLock.length > 0),
+    ...(load?.utilization >= SATURATED ? ofLock : []),
+    ...poolEvidence(metrics),
+    ...generatorEvidence(metrics, load),
+    ...ofLock,
+  ];
+  return causes[0] ?? null;
 }
 
 /**

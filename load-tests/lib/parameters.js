@@ -33,7 +33,7 @@ export function readRetry(defaults = {}) {
  * @returns {Parameters}
  */
 export function readParameters(defaults = {}, retry = readRetry(defaults)) {
-  // `wait` also limits the wait for a row lock or a pool, whatever the policy.
+  // `wait` also limits the wait for a row lock or in `queue`, whatever the policy.
   const wait = text('WAIT', defaults.wait, ...WITH_UNIT);
   const base = text('BASE', defaults.base, ...WITH_UNIT);
   const cap = text('CAP', defaults.cap, ...WITH_UNIT);

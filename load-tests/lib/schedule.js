@@ -49,10 +49,7 @@ function defaultVus({ rate, workS, overheadS }) {
 export class Schedule {
   /** @param {Load} load */
   constructor(load) {
-    this.rate = load.rate;
     this.products = load.products;
-    this.workS = load.workS;
-    this.isRandom = IS_POISSON;
     this.iterationsPerPurchase = iterationsPerPurchase(load);
     this.vus = wholeNumber('VUS', defaultVus(load), 1, VUS_MAX);
   }

@@ -10,6 +10,9 @@ import { statistic } from './facts.js';
 const schedulerWait = new Gauge('scheduler_wait', true);
 /** The same waits, added up for each purchase. */
 const waitPerPurchase = new Gauge('scheduler_wait_per_purchase', true);
+/** The part of a hold in which the holder waited for the CPU: its mean, and its share. */
+const holdLag = new Gauge('hold_lag', true);
+const holdLagShare = new Gauge('hold_lag_share');
 
 /** A summary sees no tags of a metric, so each backend has gauges of its own. */
 const POOLS = ['redis', 'postgres', 'mysql'].map((backend) => ({
@@ -20,18 +23,23 @@ const POOLS = ['redis', 'postgres', 'mysql'].map((backend) => ({
 
 /**
  * @typedef {object} Reading
+ * @property {string} lock
  * @property {?number} started
  * @property {?number} purchases
  * @property {?number} turns
  * @property {?number} turnsS
+ * @property {?number} holds
+ * @property {?number} holdsS
+ * @property {?number} lagS
  * @property {Record<string, {waitS: ?number, timeouts: ?number}>} pools
  */
 
 /**
+ * @param {string} lock
  * @param {string[]} backends Those whose pools to read.
  * @returns {Reading}
  */
-function readingOf(backends) {
+function readingOf(lock, backends) {
   const read = tryMetrics();
   // Without the closing quote, the label also matches the pool for session locks, such as `mysql-locks`.
   const pool = (backend) => ({
@@ -39,10 +47,14 @@ function readingOf(backends) {
     timeouts: read('locklab_pool_timeouts_total', `backend="${backend}`),
   });
   return {
+    lock,
     started: read('process_start_time_seconds'),
     purchases: read('locklab_purchases_total'),
     turns: read('locklab_scheduler_wait_seconds_count'),
     turnsS: read('locklab_scheduler_wait_seconds_sum'),
+    holds: read('locklab_lock_hold_seconds_count', `lock="${lock}"`),
+    holdsS: read('locklab_lock_hold_seconds_sum', `lock="${lock}"`),
+    lagS: read('locklab_lock_hold_lag_seconds_sum', `lock="${lock}"`),
     pools: Object.fromEntries(backends.map((backend) => [backend, pool(backend)])),
   };
 }
@@ -54,7 +66,7 @@ function readingOf(backends) {
  */
 export function readServerWaits({ name, store }) {
   const isUsed = (backend) => backend === 'redis' || backend === store || name.startsWith(backend);
-  return readingOf(POOLS.map(({ backend }) => backend).filter(isUsed));
+  return readingOf(name, POOLS.map(({ backend }) => backend).filter(isUsed));
 }
 
 /**
@@ -63,13 +75,17 @@ export function readServerWaits({ name, store }) {
  */
 export function countServerWaits(before) {
   if (before.purchases === null) return;
-  const after = readingOf(Object.keys(before.pools));
+  const after = readingOf(before.lock, Object.keys(before.pools));
   const purchases = after.purchases - before.purchases;
   if (after.started !== before.started || purchases <= 0) return;
   if (before.turns !== null) {
     const waitedMs = 1000 * (after.turnsS - before.turnsS);
     if (after.turns > before.turns) schedulerWait.add(waitedMs / (after.turns - before.turns));
     waitPerPurchase.add(waitedMs / purchases);
+  }
+  if (before.lagS !== null && after.holdsS > before.holdsS) {
+    holdLag.add(1000 * (after.lagS - before.lagS) / (after.holds - before.holds));
+    holdLagShare.add(Math.min(1, (after.lagS - before.lagS) / (after.holdsS - before.holdsS)));
   }
   POOLS.forEach(({ backend, wait, timeouts }) => {
     const [first, last] = [before.pools[backend], after.pools[backend]];

@@ -1,7 +1,7 @@
 // The end of a run: one report, shown as a table for people, and on request as files: SUMMARY_JSON
 // and SUMMARY_JUNIT for programs, SUMMARY_HTML for people who were not there.
 
-import { bottleneckOf, schedulerFacts } from './bottleneck.js';
+import { bottleneckOf, cpuFacts } from './bottleneck.js';
 import { tryAddedLatency } from './client.js';
 import { LINK_URL, SHOWN_URL, ignoredNotes, text, unitNotes } from './config.js';
 import { ENOUGH, factsOf, statistic, thresholdsOf } from './facts.js';
@@ -55,7 +55,7 @@ export function summary(data, {
     duration_ms: data.state.testRunDurationMs,
     ...facts,
     bottleneck: bottleneck && bottleneck.kind,
-    ...(load ? schedulerFacts(data.metrics) : {}),
+    ...(load ? cpuFacts(data.metrics, bottleneck) : {}),
     thresholds,
     crossed_thresholds: crossed,
     metrics: data.metrics,

@@ -4,6 +4,8 @@
 //! pass has long leases, and a VU for every arrival, so that none is dropped. A phase that needs
 //! more than its first purchase lasts four seconds, which is longer than a stall.
 
+mod arrivals;
+mod bottlenecks;
 mod comparisons;
 mod contention;
 mod demo;

@@ -1,4 +1,4 @@
-//! What a summary concludes: exceptions, bottlenecks and links.
+//! What a summary concludes: exceptions, caveats and links.
 
 use std::time::Duration;
 
@@ -73,44 +73,6 @@ fn every_scenario_function_is_guarded() {
     }
 }
 
-/// The stub serves five purchases and then hangs, so k6 runs out of VUs after four seconds.
-#[tokio::test]
-#[ignore = "slow"]
-#[cfg(feature = "slow-tests")]
-async fn breakpoint_blames_the_lock_only_if_purchases_wait_for_it() {
-    let _cpu = reserve(Share::Core).await;
-    let run = async |wait_ms: u32| {
-        let mut response = answer();
-        response["wait_ms"] = json!(wait_ms);
-        let hanging = |number| if number < 5 { Purchase::Slow(1) } else { Purchase::Silent };
-        let stub = Stub::with_purchases(&response, hanging).await;
-        let ramp = ["MAX_RATE=100", "DURATION=20s", "VUS=40", "PRODUCTS=1"];
-        k6(&stub.url, "breakpoint-test.js", &ramp).await.assert_crossed("dropped_iterations")
-    };
-    let (waiting, idle) = tokio::join!(run(60_000), run(0));
-    let waiting =
-        waiting.assert_verdict("FAIL: broke at ").assert_output("limited by the `safe` lock");
-    assert!(!waiting.text.contains("says nothing about the lock"), "{}", waiting.text);
-    let rate = waiting.report["reached_rate"].as_f64().unwrap();
-    assert!(rate > 0.0 && rate <= 5.0, "{}", waiting.text);
-    assert_eq!(idle.assert_output("says nothing about the lock").report["lock_bound"], false);
-}
-
-#[tokio::test]
-#[ignore = "slow"]
-#[cfg(feature = "slow-tests")]
-async fn a_failed_load_test_says_if_lock_waits_were_its_latency() {
-    let _cpu = reserve(Share::Core).await;
-    for (wait_ms, is_named) in [(60_000, true), (0, false)] {
-        let mut response = answer();
-        response["wait_ms"] = json!(wait_ms);
-        let stub = Stub::with_purchases(&response, |_| Purchase::Slow(10)).await;
-        let load = ["--vus=1", "--iterations=2", "PRODUCTS=1", "P95_MS=1"];
-        let run = k6(&stub.url, "high-load-test.js", &load).await.assert_verdict("FAIL: latency");
-        assert_eq!(run.text.contains("; lock waits were "), is_named, "{}", run.text);
-    }
-}
-
 /// After half of the idle timeout, a GET precedes the next purchase. k6 retries that GET if the
 /// server closes the connection just then, which it would not do for a POST.
 #[tokio::test]
@@ -146,40 +108,6 @@ async fn links_are_valid_when_compose_publishes_a_port_range() {
     let stub = Stub::start(&answer()).await;
     let run = k6(&stub.url, "smoke-test.js", &["LOCKS=safe", &link]).await.assert_exit_code(0);
     assert_eq!(run.report["products_url"], "http://127.0.0.1:8081/products");
-}
-
-/// In the stub's metrics, each turn takes very long, no time, or 10 ms of a latency of 500 ms. An
-/// older server has no such metric, and a proxy may hide the route.
-#[tokio::test]
-#[ignore = "slow"]
-#[cfg(feature = "slow-tests")]
-async fn load_tests_say_if_locklab_was_the_limit() {
-    let _cpu = reserve(Share::Core).await;
-    let load = ["DURATION=1s", "RATE=3", "SPIKE_RATE=4", "MAX_RATE=9", "VUS=30", "PRODUCTS=1"];
-    let limits = ["P95_MS=60000", "P99_MS=60000", "SLOW_MS=60000"];
-    let run = async |script, sum: Option<&str>, missing| {
-        let mut response = answer();
-        if let Some(sum) = sum {
-            let name = "locklab_scheduler_wait_seconds";
-            let counts = format!("{name}_count {{request}}\nlocklab_purchases_total {{request}}");
-            response["metrics"] = json!(format!("{name}_sum {sum}\n{counts}\n"));
-        }
-        let slow = Behaviour { purchase: |_| Purchase::Slow(500), missing, ..Behaviour::default() };
-        let stub = Stub::with(&response, slow).await;
-        let run = k6(&stub.url, script, &[&load[..], &limits].concat()).await;
-        let is_named = run.report["verdict"].as_str().unwrap().contains("Locklab's CPU");
-        assert_eq!(run.report["locklab_bound"] == true, is_named, "{}", run.text);
-        assert!(!run.crossed().contains(&"http_req_failed"), "{}", run.text);
-        run.report["locklab_bound"].as_bool()
-    };
-    for script in ["high-load-test.js", "breakpoint-test.js", "spike-test.js"] {
-        let bounds = tokio::join!(run(script, Some("{request}000"), &[]), run(script, None, &[]));
-        assert_eq!(bounds, (Some(true), None), "{script}");
-    }
-    for sum in ["0", "{request}e-2"] {
-        assert_eq!(run("high-load-test.js", Some(sum), &[]).await, Some(false), "{sum}");
-    }
-    assert_eq!(run("high-load-test.js", None, &["/metrics"]).await, None);
 }
 
 #[tokio::test]
