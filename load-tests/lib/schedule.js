@@ -11,6 +11,9 @@ export const ARRIVALS = oneOf('ARRIVALS', ['even', 'poisson'], 'even');
 export const IS_POISSON = ARRIVALS === 'poisson';
 
 const VUS_MAX = 10000;
+/** The stall of k6 that a run should outlast, and the most VUs to spend on that. */
+const STALL_S = 0.2;
+const STALL_VUS_MAX = 500;
 /** With this many iterations per purchase, arrivals have 90% of the variance of a Poisson process. */
 const THINNING = 10;
 /** Skipped iterations cost CPU, so beyond this many a second, only the products are thinned that much. */
@@ -40,10 +43,14 @@ function iterationsPerPurchase({ rate, products }) {
  * @param {Load} load
  * @returns {number}
  */
-function defaultVus({ rate, workS, overheadS }) {
+function defaultVus(load) {
+  const { rate, workS, overheadS } = load;
   const mean = Math.max(10, Math.ceil(rate * overheadS)) + Math.ceil(rate * workS);
-  const forBursts = IS_POISSON ? Math.ceil(10 * Math.sqrt(mean)) : 0;
-  return Math.min(VUS_MAX, mean + forBursts);
+  if (!IS_POISSON) return Math.min(VUS_MAX, mean);
+  // Random arrivals come in bursts. And after a stall, k6 starts all overdue iterations at once, also those to skip.
+  const forBursts = 10 * Math.sqrt(mean);
+  const forStalls = Math.min(STALL_VUS_MAX, rate * iterationsPerPurchase(load) * STALL_S);
+  return Math.min(VUS_MAX, mean + Math.ceil(Math.max(forBursts, forStalls)));
 }
 
 export class Schedule {
