@@ -153,12 +153,13 @@ function conclusionOf({ metrics, state, setup_data: setupData }) {
       'Neither the load nor the work changed. Size a TTL for your worst latency, and use fencing for longer spikes.',
     ];
   }
-  const details = reasons.map((reason) => `  ${reason}`);
-  if (crossedIn('before').length === 0) return ['FAIL: the run did not show the effect of a spike.', ...details];
-  const cause = setupData.baselineMs > 0
-    ? `The server already adds ${setupData.baselineMs} ms to each round trip. ${RESTART}.`
-    : 'Without the spike, a hold must take well under the 100 ms between two purchases. Use a Redis nearby, and an idle machine.';
-  return ['FAIL: the lock was under strain even before the spike.', ...details, cause];
+  const lines = [`FAIL: ${reasons[0]}`, ...reasons.slice(1).map((reason) => `  ${reason}`)];
+  if (setupData.baselineMs > 0) {
+    lines.push(`Even without the spike, the server adds ${setupData.baselineMs} ms to each round trip. ${RESTART}.`);
+  } else if (crossedIn('before').length > 0) {
+    lines.push('Without the spike, a hold must take well under the 100 ms between two purchases. Use a Redis nearby, and an idle machine.');
+  }
+  return lines;
 }
 
 /**

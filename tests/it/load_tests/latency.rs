@@ -59,11 +59,10 @@ async fn lesson_passes_only_with_the_effects_of_its_spike() {
     let (real, calm, far) = tokio::join!(real, calm, far);
     real.assert_exit_code(0).assert_verdict("PASS: ").assert_output("before   during    after");
     calm.assert_exit_code(THRESHOLD_CROSSED)
-        .assert_verdict("FAIL: the run did not show the effect")
-        .assert_output("contention during the spike: 0%, expected over 50%")
+        .assert_verdict("FAIL: contention during the spike: 0%, expected over 50%")
         .assert_output("retries per purchase during the spike: 0.0, expected over 1.0")
         .assert_output("TTL violations during the spike: 0%, expected over 10%");
     far.assert_exit_code(THRESHOLD_CROSSED)
         .assert_output("contention before the spike: 100%, expected under 25%")
-        .assert_output("The server already adds 20 ms");
+        .assert_output("the server adds 20 ms");
 }
