@@ -75,6 +75,7 @@ spec:
                 name: load-tests-lib
                 items:
                   - {key: arrivals.js, path: lib/arrivals.js}
+                  - {key: bottleneck.js, path: lib/bottleneck.js}
                   - {key: client.js, path: lib/client.js}
                   - {key: columns.js, path: lib/columns.js}
                   - {key: config.js, path: lib/config.js}
@@ -89,7 +90,9 @@ spec:
                   - {key: junit.js, path: lib/junit.js}
                   - {key: load-flags.js, path: lib/load-flags.js}
                   - {key: metrics.js, path: lib/metrics.js}
+                  - {key: min-sold.js, path: lib/min-sold.js}
                   - {key: mistakes.js, path: lib/mistakes.js}
+                  - {key: parameters.js, path: lib/parameters.js}
                   - {key: paths.js, path: lib/paths.js}
                   - {key: placeholders.js, path: lib/placeholders.js}
                   - {key: policies.js, path: lib/policies.js}
@@ -100,7 +103,8 @@ spec:
                   - {key: run.js, path: lib/run.js}
                   - {key: sale-rule.js, path: lib/sale-rule.js}
                   - {key: sales-count.js, path: lib/sales-count.js}
-                  - {key: scheduler.js, path: lib/scheduler.js}
+                  - {key: schedule.js, path: lib/schedule.js}
+                  - {key: server-waits.js, path: lib/server-waits.js}
                   - {key: settings.js, path: lib/settings.js}
                   - {key: start.js, path: lib/start.js}
                   - {key: strategies.js, path: lib/strategies.js}
