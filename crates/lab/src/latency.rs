@@ -113,12 +113,18 @@ impl AddedLatency {
         self.values.subscribe()
     }
 
-    /// Sets the latency of these backends for `duration`. It replaces an earlier spike.
+    /// Sets the latency of these backends for `duration`. It replaces an earlier spike. A duration
+    /// of 0 starts none, and only ends the earlier one.
     pub fn spike(&self, latencies: &LatencyFlag, duration: Duration) {
         let ends_at = Instant::now() + duration;
         self.update(latencies, |value, latency| {
-            value.last_spike = Some(Spike { latency, ends_at });
-            value.current = if duration.is_zero() { value.baseline } else { latency };
+            if !duration.is_zero() {
+                value.last_spike = Some(Spike { latency, ends_at });
+                value.current = latency;
+            } else if let Some(spike) = &mut value.last_spike {
+                spike.ends_at = spike.ends_at.min(ends_at);
+                value.current = value.baseline;
+            }
         });
     }
 

@@ -27,7 +27,11 @@ use utoipa::{
 };
 use utoipa_axum::{router::OpenApiRouter, routes};
 
-use self::{compression::compressed, multi_process::forward, state::App};
+use self::{
+    compression::compressed,
+    multi_process::forward::{self, Forwarding},
+    state::App,
+};
 pub use locklab_api::{listener::serve, service::Service};
 use locklab_api::{
     middleware::{self, metrics::HttpMetrics},
@@ -110,8 +114,8 @@ pub fn description() -> openapi::OpenApi {
     description
 }
 
-/// The service with all routes. `supervisor` is its address, if several processes share the port.
-pub(crate) fn service(app: Arc<App>, supervisor: Option<SocketAddr>) -> Service {
+/// The service with all routes.
+pub(crate) fn service(app: Arc<App>, forwarding: Forwarding) -> Service {
     register_route_metrics(&app.http, &description());
     // A layer that is added to this router sees every route.
     let api_routes = locklab_api::routes().with_state(Arc::clone(&app.api));
@@ -119,17 +123,17 @@ pub(crate) fn service(app: Arc<App>, supervisor: Option<SocketAddr>) -> Service 
         .fallback(not_found)
         .method_not_allowed_fallback(reject_method);
     let api = Arc::clone(&app.api);
-    service::build(api, router, &ROUTES, Box::new(Pages { app, supervisor }))
+    service::build(api, router, &ROUTES, Box::new(Pages { app, forwarding }))
 }
 
 struct Pages {
     app: Arc<App>,
-    supervisor: Option<SocketAddr>,
+    forwarding: Forwarding,
 }
 
 impl Frontend for Pages {
     fn supervisor_for(&self, request: &Request) -> Option<SocketAddr> {
-        self.supervisor.filter(|_| forward::is_supervisor_route(request.method(), request.uri()))
+        self.forwarding.supervisor_for(request.method(), request.uri())
     }
 
     fn forward(&self, supervisor: SocketAddr, request: Request) -> BoxFuture<'_, Response> {

@@ -12,7 +12,13 @@ use tokio_util::{
     task::{AbortOnDropHandle, TaskTracker},
 };
 
-use crate::http::{self, multi_process::Fleet, races::Races, state::App, ui::live_data::Live};
+use crate::http::{
+    self,
+    multi_process::{Fleet, forward::Forwarding},
+    races::Races,
+    state::App,
+    ui::live_data::Live,
+};
 use locklab_api::{
     history,
     limits::{
@@ -74,7 +80,7 @@ impl HttpLab {
     /// The HTTP service, for callers without a socket, such as tests.
     #[must_use]
     pub fn service(&self) -> http::Service {
-        http::service(Arc::clone(&self.app), None)
+        http::service(Arc::clone(&self.app), Forwarding::None)
     }
 
     /// The races that people start on the server's page. A [`host`](crate::scenario::host) runs
@@ -93,13 +99,22 @@ impl HttpLab {
     /// Serves HTTP until the token that was given to [`Self::open`] is cancelled, and finishes the
     /// requests in flight. Returns the deadline for [`Self::close`].
     pub async fn serve(&self, listener: TcpListener) -> Instant {
+        self.serve_forwarding(listener, Forwarding::None).await
+    }
+
+    pub(crate) async fn serve_forwarding(
+        &self,
+        listener: TcpListener,
+        forwarding: Forwarding,
+    ) -> Instant {
         let live_updates =
             AbortOnDropHandle::new(tokio::spawn(http::ui::events::run(Arc::clone(&self.app))));
         let shop = Arc::clone(&self.app.shop);
         let _stuck_lock_detector =
             AbortOnDropHandle::new(tokio::spawn(async move { shop.detect_stuck_locks().await }));
         let stop = self.app.draining.clone();
-        let finished = http::serve(listener, self.service(), &stop, self.drain_timeout);
+        let service = http::service(Arc::clone(&self.app), forwarding);
+        let finished = http::serve(listener, service, &stop, self.drain_timeout);
         let (requests_done, deadline) = finished.await;
         live_updates.abort();
         if !requests_done {
@@ -110,7 +125,7 @@ impl HttpLab {
 
     /// Serves HTTP on a shared port. Requests that cover all servers go to `supervisor`.
     pub async fn serve_shared(&self, listener: TcpListener, supervisor: SocketAddr) {
-        let service = http::service(Arc::clone(&self.app), Some(supervisor));
+        let service = http::service(Arc::clone(&self.app), Forwarding::SharedPort(supervisor));
         http::serve(listener, service, &self.app.draining, self.drain_timeout).await;
     }
 

@@ -60,6 +60,32 @@ async fn spike_reaches_every_process_is_blamed_and_ends() {
 }
 
 #[tokio::test]
+async fn spike_on_the_port_of_one_process_reaches_the_relay() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&["--servers=2", "--latency=0"]);
+    let own = server.get("/targets").await.json[0]["targets"][0].as_str().unwrap().to_owned();
+    let spike = reqwest::Client::builder()
+        .no_proxy()
+        .build()
+        .unwrap()
+        .post(format!("http://{own}/latency?redis=50ms&for=5m"));
+    assert_eq!(spike.send().await.unwrap().status(), 200);
+    assert_delayed(&server, "atomic", Duration::from_millis(50)).await;
+}
+
+#[tokio::test]
+async fn spike_that_is_ended_early_keeps_its_value() {
+    let server = Server::start(&["--latency=2ms"]);
+    let end = async || server.post("/latency?redis=0&for=0").await.json["backends"][0].clone();
+    assert!(end().await["last_spike"].is_null());
+    server.post("/latency?redis=100ms&for=5m").await.with_status(200);
+    let redis = end().await;
+    assert_eq!(redis["latency_ms"], 2.0);
+    assert_eq!(redis["last_spike"]["latency_ms"], 100.0);
+    assert!(redis["last_spike"]["ends_in_ms"].as_f64().unwrap() <= 0.0, "{redis}");
+}
+
+#[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn each_backend_gets_its_own_latency() {
@@ -161,13 +187,15 @@ async fn invalid_spike_changes_nothing() {
         let reply = server.exchange(request.bearer_auth("sesame")).await.with_status(400);
         assert!(reply.text.contains(words), "{query}: {}", reply.text);
     }
-    assert!(server.get("/latency").await.json["backends"][0]["last_spike"].is_null());
+    assert!(server.get("/latency?redis=1ms").await.with_status(400).text.contains("with POST"));
+    assert!(server.get("/latency?_=1").await.json["backends"][0]["last_spike"].is_null());
 }
 
 #[test]
 fn flag_is_never_ignored() {
     for (arguments, words) in [
         ("--latency=fast", "such as 2ms"),
+        ("--latency=2sec", "The units are us, ms, s, m, h and d"),
         ("--latency -1ms", "from 0 to 10s"),
         ("--latency=mongo=1ms", "unknown backend 'mongo'"),
         ("--latency=redis=1,redis=2", "two values for redis"),

@@ -12,6 +12,7 @@ use tokio::{sync::watch, time::Instant};
 use tokio_util::task::AbortOnDropHandle;
 
 use super::{error::ServerError, lifecycle::Server, shared_port};
+use crate::http::multi_process::forward::Forwarding;
 use locklab_cli::{Config, EXIT_FAILURE, LatencyFlag, MemberArgs};
 
 /// The readiness line that the supervisor reads from standard output.
@@ -46,7 +47,8 @@ pub(super) async fn serve(config: &Config, member: &MemberArgs) -> Result<(), Se
     // An error means that the supervisor is gone, which the thread above notices.
     writeln!(io::stdout(), "{READY_LINE}").ok();
     let serve = async |lab: &crate::lab::HttpLab| -> Instant {
-        tokio::join!(lab.serve(own), lab.serve_shared(shared, member.supervisor)).0
+        let own = lab.serve_forwarding(own, Forwarding::OwnPort(member.supervisor));
+        tokio::join!(own, lab.serve_shared(shared, member.supervisor)).0
     };
     server.until_stopped(config, serve).await
 }

@@ -2,7 +2,11 @@
 
 use std::sync::Arc;
 
-use axum::{body::Body, extract::State, http::Request};
+use axum::{
+    body::Body,
+    extract::{RawQuery, State},
+    http::Request,
+};
 use serde::Serialize;
 use tokio::time::{Duration, Instant};
 use utoipa::ToSchema;
@@ -13,7 +17,7 @@ use locklab_api::{
     request::{
         param_table::{BODY, Parameter, parameters},
         param_types::BoundedDuration,
-        params::Fields,
+        params::{Fields, pairs},
     },
     response::{json::Json, problem::Problem},
 };
@@ -87,9 +91,29 @@ impl From<BackendLatency> for BackendLatencyReply {
     get,
     path = "/latency",
     tag = "about",
-    responses((status = 200, description = "The current values", body = LatencyReply))
+    responses(
+        (status = 200, description = "The current values", body = LatencyReply),
+        (status = 400, description = "The request has a parameter of a spike, which needs POST"),
+    )
 )]
-pub async fn latency(State(app): State<Arc<App>>) -> Json<LatencyReply> {
+pub async fn latency(
+    State(app): State<Arc<App>>,
+    RawQuery(query): RawQuery,
+) -> Result<Json<LatencyReply>, Problem> {
+    let is_of_spike = |name: &String| SpikeParameters::ALL.iter().any(|it| it.is_named(name));
+    let given = pairs(query.unwrap_or_default().as_bytes());
+    match given.into_iter().map(|(name, _)| name).find(is_of_spike) {
+        Some(name) => Err(Problem::invalid(
+            &name,
+            "GET /latency only shows the latency. To start or end a spike, send the same request \
+             with POST, as in `curl -X POST`",
+            "no parameter, or the method POST",
+        )),
+        None => Ok(current(&app)),
+    }
+}
+
+fn current(app: &App) -> Json<LatencyReply> {
     Json(LatencyReply { backends: app.latency.values().into_iter().map(Into::into).collect() })
 }
 
@@ -142,7 +166,7 @@ pub async fn start_spike(
         return Err(Problem::invalid_parameter(detail));
     }
     app.latency.spike(&latencies.into_iter().collect(), duration);
-    Ok(latency(State(app)).await)
+    Ok(current(&app))
 }
 
 fn no_relay(app: &App, backend: Backend) -> Problem {

@@ -34,8 +34,28 @@ const FORWARD_TIMEOUT: Duration = Duration::from_secs(15);
 /// The timeout per server in a broadcast.
 const BROADCAST_TIMEOUT: Duration = Duration::from_secs(10);
 
+/// The requests that a port leaves to the supervisor at this address.
+#[derive(Clone, Copy)]
+pub enum Forwarding {
+    /// The process has no supervisor.
+    None,
+    /// The own port of a process answers for that process, but only the supervisor has relays.
+    OwnPort(SocketAddr),
+    SharedPort(SocketAddr),
+}
+
+impl Forwarding {
+    pub fn supervisor_for(self, method: &Method, uri: &Uri) -> Option<SocketAddr> {
+        match self {
+            Self::None => None,
+            Self::OwnPort(supervisor) => (uri.path() == "/latency").then_some(supervisor),
+            Self::SharedPort(supervisor) => is_supervisor_route(method, uri).then_some(supervisor),
+        }
+    }
+}
+
 /// Whether a request is about all servers together, or about an order that any of them may have.
-pub fn is_supervisor_route(method: &Method, uri: &Uri) -> bool {
+fn is_supervisor_route(method: &Method, uri: &Uri) -> bool {
     let is_below = |route: &&str| {
         let rest = uri.path().strip_prefix(*route);
         rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
