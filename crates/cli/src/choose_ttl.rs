@@ -11,7 +11,7 @@ use tokio::time::Duration;
 use super::{
     lock_flag::StrategyFilter,
     output::OutputArgs,
-    parsers::{positive_duration, random, seed},
+    parsers::{expected_duration, positive_duration, random, seed},
 };
 use locklab_shop::{number, strategy::StrategyId};
 
@@ -134,7 +134,7 @@ impl HoldsFormat {
 
 fn work(text: &str) -> Result<Duration, String> {
     let work = positive_duration(text).ok().filter(|work| *work <= WORK_MAX);
-    work.ok_or_else(|| "expected a positive duration of at most 2s, such as 50ms".to_owned())
+    work.ok_or_else(|| expected_duration("above 0 and of at most 2s, such as 50ms"))
 }
 
 fn risk(text: &str) -> Result<f64, &'static str> {

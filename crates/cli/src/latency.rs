@@ -5,7 +5,7 @@ use std::{fmt, str::FromStr};
 use strum::VariantArray;
 use tokio::time::Duration;
 
-use super::parsers::micros;
+use super::parsers::{expected_duration, micros};
 use locklab_locks::duration::{self, BareUnit};
 use locklab_shop::strategy::server::Backend;
 
@@ -43,7 +43,7 @@ impl LatencyFlag {
     pub fn describe(&self) -> String {
         let others = if self.0.len() == 1 { "every backend" } else { "every other backend" };
         let entries = self.0.iter().map(|(backend, latency)| {
-            format!("{latency:?} to {}", backend.map_or(others, Into::into))
+            format!("{} to {}", duration::format(*latency), backend.map_or(others, Into::into))
         });
         Vec::from_iter(entries).join(", ")
     }
@@ -102,10 +102,10 @@ fn parse_backend(name: &str) -> Result<Backend, String> {
 fn parse_latency(text: &str) -> Result<Duration, String> {
     let latency = duration::parse(text.strip_prefix('+').unwrap_or(text), BareUnit::Millis);
     latency.filter(|it| *it <= Duration::from_secs(LATENCY_MAX_SECS)).ok_or_else(|| {
-        format!(
-            "expected a duration from 0 to {LATENCY_MAX_SECS}s, such as 2ms, or one for each \
-             backend, such as redis=2ms,postgres=500us"
-        )
+        expected_duration(&format!(
+            "from 0 to {LATENCY_MAX_SECS}s, such as 2ms, or one for each backend, such as \
+             redis=2ms,postgres=500us"
+        ))
     })
 }
 
@@ -119,6 +119,7 @@ mod tests {
         assert_eq!(flag.of(Backend::Redis), Some(Duration::from_millis(4)));
         assert_eq!(flag.of(Backend::Postgres), Some(Duration::from_micros(500)));
         assert_eq!(flag.describe(), "500µs to postgres, 4ms to every other backend");
+        assert_eq!("0".parse::<LatencyFlag>().unwrap().describe(), "0 to every backend");
         assert_eq!(flag.to_string().parse(), Ok(flag));
         assert_eq!("redis=0".parse::<LatencyFlag>().unwrap().of(Backend::Etcd), None);
     }

@@ -8,7 +8,7 @@ use tokio::time::Duration;
 
 use super::{
     output::OutputArgs,
-    parsers::{positive_duration, work},
+    parsers::{expected_duration, positive_duration, work},
 };
 use locklab_shop::{number, strategy::StrategyId};
 
@@ -64,7 +64,7 @@ fn election_strategy() -> impl TypedValueParser<Value = StrategyId> {
 fn term(text: &str) -> Result<Duration, String> {
     let valid = Duration::from_millis(100)..=Duration::from_secs(30);
     let term = positive_duration(text).ok().filter(|term| valid.contains(term));
-    term.ok_or_else(|| "expected a duration from 100ms to 30s, such as 2s".to_owned())
+    term.ok_or_else(|| expected_duration("from 100ms to 30s, such as 2s"))
 }
 
 /// Parses the duration of one job.

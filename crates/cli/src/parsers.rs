@@ -13,7 +13,7 @@ use strum::VariantArray;
 use tokio::time::Duration;
 
 use locklab_locks::{
-    duration::{self, BareUnit},
+    duration::{self, BareUnit, DURATION_UNITS},
     mistake::Mistake,
     wait::RetryPolicy,
 };
@@ -32,10 +32,15 @@ const TTLS: RangeInclusive<Duration> = Duration::from_millis(1)..=Duration::from
 const KEEP_RANGE: RangeInclusive<Duration> =
     Duration::from_secs(1)..=Duration::from_secs(31_536_000);
 
+/// The error for an invalid duration. `range` continues "a duration".
+pub(super) fn expected_duration(range: &str) -> String {
+    format!("expected a duration {range}. {DURATION_UNITS}")
+}
+
 /// Parses a duration longer than 0. A bare number counts milliseconds.
 pub(super) fn positive_duration(text: &str) -> Result<Duration, String> {
     let duration = duration::parse(text, BareUnit::Millis).filter(|it| !it.is_zero());
-    duration.ok_or_else(|| "expected a duration above 0, such as 2s".to_owned())
+    duration.ok_or_else(|| expected_duration("above 0, such as 2s"))
 }
 
 /// The default idle expiry of a product.
@@ -48,7 +53,7 @@ pub(super) fn keep(text: &str) -> Result<Duration, String> {
     }
     let format_keep = duration::parse(text, BareUnit::Millis).filter(|it| KEEP_RANGE.contains(it));
     format_keep
-        .ok_or_else(|| format!("expected a duration from 1s to 365d, or the word '{FOREVER}'"))
+        .ok_or_else(|| expected_duration(&format!("from 1s to 365d, or the word '{FOREVER}'")))
 }
 
 /// Formats an idle expiry as a flag value.
@@ -138,7 +143,7 @@ pub(super) fn ttl(text: &str) -> Result<Duration, String> {
     let is_valid = |ttl: &Duration| ttl.subsec_micros().is_multiple_of(1_000) && TTLS.contains(ttl);
     duration::parse(text, BareUnit::Millis).filter(is_valid).ok_or_else(|| {
         let max = TTLS.end().as_secs();
-        format!("expected a duration from 1ms to {max}s in whole milliseconds, such as 500ms")
+        expected_duration(&format!("from 1ms to {max}s in whole milliseconds, such as 500ms"))
     })
 }
 
@@ -155,7 +160,7 @@ pub(super) fn work_in_micros(text: &str) -> Result<Duration, String> {
 fn bounded(work: Option<Duration>) -> Result<Duration, String> {
     let max = WORK_MAX.as_secs();
     work.filter(|work| *work <= WORK_MAX)
-        .ok_or_else(|| format!("expected a duration of at most {max}s, such as 5ms"))
+        .ok_or_else(|| expected_duration(&format!("of at most {max}s, such as 5ms")))
 }
 
 #[cfg(test)]

@@ -3,7 +3,10 @@
 use clap::{Args, ValueEnum};
 use tokio::time::Duration;
 
-use super::{output::OutputArgs, parsers::ttl};
+use super::{
+    output::OutputArgs,
+    parsers::{expected_duration, ttl},
+};
 use locklab_locks::duration;
 use locklab_shop::number;
 
@@ -71,14 +74,14 @@ impl PartitionArgs {
 fn short_ttl(text: &str) -> Result<Duration, String> {
     let max = DURATION_MAX.as_secs();
     short(ttl(text).ok()).ok_or_else(|| {
-        format!("expected a duration from 1ms to {max}s in whole milliseconds, such as 3s")
+        expected_duration(&format!("from 1ms to {max}s in whole milliseconds, such as 3s"))
     })
 }
 
 fn short_delay(text: &str) -> Result<Duration, String> {
     let max = DURATION_MAX.as_secs();
     short(duration::parse_flag(text).ok())
-        .ok_or_else(|| format!("expected a duration of at most {max}s, such as 3s"))
+        .ok_or_else(|| expected_duration(&format!("of at most {max}s, such as 3s")))
 }
 
 fn short(time: Option<Duration>) -> Option<Duration> {

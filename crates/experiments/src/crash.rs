@@ -10,7 +10,7 @@ use tokio::time::Duration;
 use self::{killed_holder::kill, ttl_edge::run_ttl_edge};
 use super::{RunContext, ScenarioError, harness::final_state::describe_outcome};
 use locklab_cli::CrashArgs;
-use locklab_locks::step::Step;
+use locklab_locks::{duration, step::Step};
 use locklab_report::{Part, Report, RunEntry};
 use locklab_shop::{
     strategy::{Expected, Family, server::Backend},
@@ -61,7 +61,8 @@ pub async fn run(context: &RunContext, args: &CrashArgs) -> Result<Report, Scena
             progress.set_message(format!("{what} a buyer that uses `{name}`"));
             let title = match ttl_edge {
                 true => {
-                    format!("{name}: the first buyer works for {work:?}. The lock TTL is {ttl:?}")
+                    let work = duration::format(work);
+                    format!("{name}: the first buyer works for {work}. The lock TTL is {ttl:?}")
                 }
                 false => format!(
                     "{name}: the first buyer is killed just before it writes the stock. The lock \

@@ -27,7 +27,7 @@ use self::{progress::ProgressHandle, settings::Settings};
 use super::{Progress, ScenarioError};
 use locklab_cli::{Config, Embed};
 use locklab_lab::{Lab, latency};
-use locklab_locks::token::OwnerToken;
+use locklab_locks::{duration, token::OwnerToken};
 use locklab_report::{Part, Report, Run};
 use locklab_shop::{backends::version::ServerVersion, product::Product, strategy_key::StrategyKey};
 
@@ -86,7 +86,8 @@ impl Harness {
         for value in self.lab.latency().values() {
             for server in servers.iter_mut().filter(|it| it.backend == <&str>::from(value.backend))
             {
-                server.version += &format!(" with {:?} of added latency", value.current);
+                server.version +=
+                    &format!(" with {} of added latency", duration::format(value.current));
             }
         }
         Report { seed, servers, ..Report::new(scenario) }

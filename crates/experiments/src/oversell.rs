@@ -21,6 +21,7 @@ use super::{
 };
 use locklab_cli::{Expect, OversellArgs};
 use locklab_locks::{
+    duration,
     fault::{Action, Fault},
     mistake::Mistake,
     step::Step,
@@ -115,7 +116,8 @@ async fn sell(
     let stock = counted(units, "unit", "units");
     let compete = if buyers == 1 { "competes" } else { "compete" };
     let misuse = args.mistake.map(|it| format!("with mistake={}, ", it.name())).unwrap_or_default();
-    let load = format!("{misuse}{clients} {compete} for {stock}. The work takes {work:?}");
+    let work = duration::format(work);
+    let load = format!("{misuse}{clients} {compete} for {stock}. The work takes {work}");
     let mut part = Part::new(match args.skip_row_lock {
         true => format!("{name}: without FOR UPDATE, {load}"),
         false => format!("{name}: {load}, and the lock TTL is {ttl:?}"),

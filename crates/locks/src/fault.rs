@@ -75,8 +75,8 @@ pub struct Fault {
 
 /// The accepted forms of a fault in words, for error messages.
 pub const FAULT_VALID: &str = "a fault such as pause:2s@before-write. Write the fault as \
-    pause:DURATION@STEP, crash@STEP, drop-reply@STEP or skip@lock-row. A pause can last at most \
-    60s. GET /strategies lists the steps of each strategy";
+    pause:DURATION@STEP, crash@STEP, drop-reply@STEP or skip@lock-row. A pause is a whole number \
+    of us, ms or s, up to 60s. GET /strategies lists the steps of each strategy";
 /// The accepted forms of a fault as a regular expression. The parser accepts these and no others.
 pub static FAULT_PATTERN: LazyLock<String> = LazyLock::new(|| {
     let names = |is_meant: fn(&Step) -> bool| {
@@ -90,13 +90,16 @@ pub static FAULT_PATTERN: LazyLock<String> = LazyLock::new(|| {
     let s = "60|[1-5]?[0-9]";
     let ms = "60000|[1-5]?[0-9]{1,4}";
     let us = "60000000|[1-5]?[0-9]{1,7}";
-    let length = format!("0*(({s})s|({ms})(ms)?|({us})us)");
+    let length = format!("0*([01](m|[mM][iI][nN])|({s})[sS]|({ms})([mM][sS])?|({us})[uUµμ][sS])");
     let skipped = Step::LockRow.name();
     format!("^((pause:{length}|crash)@({any})|drop-reply@({replied})|skip@{skipped})$")
 });
 
-/// What may follow the digits of a pause: a pattern can bound nothing else.
-const PAUSE_UNITS: [&str; 4] = ["", "us", "ms", "s"];
+/// Whether a pause is a whole number with at most one unit: a pattern can bound nothing else.
+fn is_plain(length: &str) -> bool {
+    let unit = length.trim_start_matches(|it: char| it.is_ascii_digit());
+    unit.chars().all(char::is_alphabetic) && !unit.starts_with(['h', 'H', 'd', 'D'])
+}
 
 /// The text is not a valid fault; [`FAULT_VALID`] says what is.
 #[derive(Debug, thiserror::Error)]
@@ -114,9 +117,7 @@ impl FromStr for Fault {
             None if action == "drop-reply" && step.has_reply() => Action::DropReply,
             None if action == "skip" && step == Step::LockRow => Action::Skip,
             Some(("pause", length)) => Some(length)
-                .filter(|it| {
-                    PAUSE_UNITS.contains(&it.trim_start_matches(|it: char| it.is_ascii_digit()))
-                })
+                .filter(|it| is_plain(it))
                 .and_then(|length| duration::parse(length, BareUnit::Millis))
                 .filter(|length| *length <= PAUSE_MAX)
                 .map(Action::Pause)
@@ -322,7 +323,7 @@ mod tests {
 
     /// Faults as people type them, each with the spelling that `Display` gives it; `None` for what
     /// is no fault.
-    const EXAMPLES: [(&str, Option<&str>); 36] = [
+    const EXAMPLES: [(&str, Option<&str>); 41] = [
         ("crash@after-acquire", Some("crash@after-acquire")),
         ("crash@between-setnx-and-expire", Some("crash@between-setnx-and-expire")),
         ("drop-reply@release", Some("drop-reply@release")),
@@ -336,6 +337,11 @@ mod tests {
         ("pause:59999ms@write", Some("pause:59999000us@write")),
         ("pause:60000000us@write", Some("pause:60000000us@write")),
         ("pause:00060s@write", Some("pause:60000000us@write")),
+        ("pause:500µs@write", Some("pause:500us@write")),
+        ("pause:2MS@write", Some("pause:2000us@write")),
+        ("pause:1min@write", Some("pause:60000000us@write")),
+        ("pause:2m@write", None),
+        ("pause:0h@write", None),
         ("", None),
         ("crash", None),
         ("crash@", None),

@@ -1,11 +1,14 @@
-//! Duration parsing (`250us`, `1.5s`, `1m30s`, or a bare number) and upper bounds.
+//! Duration parsing (`250us`, `1.5s`, `1m30s`, or a bare number), formatting and upper bounds.
 
 use std::time::Duration;
 
 /// The accepted forms of a duration in words, for error messages.
-pub const DURATION_VALID: &str = "a number with a unit, such as 250us, 5ms, 1.5s or 2m";
+pub const DURATION_VALID: &str = "a number with a unit (us, ms, s, m, h or d), such as 1.5s";
+/// The sentence with which an error message lists the units.
+pub const DURATION_UNITS: &str = "The units are us, ms, s, m, h and d";
 /// The accepted forms of a duration as a regular expression, for an API description.
-pub const DURATION_PATTERN: &str = r"^([0-9]+(\.[0-9]+)?|([0-9]+(\.[0-9]+)? ?(us|ms|s|m|h|d))+)$";
+pub const DURATION_PATTERN: &str =
+    r"^([0-9]+(\.[0-9]+)?|([0-9]+(\.[0-9]+)? ?([uUµμmM]?[sS]|m|[mM][iI][nN]|[hHdD]))+)$";
 
 /// The upper bound of waits and TTLs: 100 years, which overflows no clock.
 pub const TIME_MAX: Duration = Duration::from_secs(100 * 365 * 24 * 3_600);
@@ -37,17 +40,11 @@ pub fn parse(text: &str, bare: BareUnit) -> Option<Duration> {
         let (number, next) = rest.split_at(rest.bytes().take_while(is_of_number).count());
         let is_bare = number == text;
         let next = next.strip_prefix(' ').unwrap_or(next);
-        let (unit, next) = next.split_at(next.bytes().take_while(u8::is_ascii_lowercase).count());
-        let micros = match (unit, bare) {
-            ("us", _) => 1,
-            ("ms", _) => 1_000,
-            ("s", _) => 1_000_000,
-            ("m", _) => 60_000_000,
-            ("h", _) => 3_600_000_000,
-            ("d", _) => 86_400_000_000,
-            ("", BareUnit::Micros) if is_bare => 1,
-            ("", BareUnit::Millis) if is_bare => 1_000,
-            _ => return None,
+        let (unit, next) = next.split_at(next.bytes().take_while(|it| !is_of_number(it)).count());
+        let micros = match bare {
+            BareUnit::Micros if is_bare => 1,
+            BareUnit::Millis if is_bare => 1_000,
+            _ => micros_per(unit)?,
         };
         sum = sum.checked_add(times(number, micros)?)?;
         if next.is_empty() {
@@ -55,6 +52,24 @@ pub fn parse(text: &str, bare: BareUnit) -> Option<Duration> {
         }
         rest = next;
     }
+}
+
+/// The length of a unit in microseconds. Case is ignored, except that `M` could mean a month.
+fn micros_per(unit: &str) -> Option<u64> {
+    const UNITS: [(&str, u64); 9] = [
+        ("ms", 1_000),
+        ("s", 1_000_000),
+        ("us", 1),
+        // The micro sign, and the Greek letter that looks the same.
+        ("µs", 1),
+        ("μs", 1),
+        ("m", 60_000_000),
+        ("min", 60_000_000),
+        ("h", 3_600_000_000),
+        ("d", 86_400_000_000),
+    ];
+    let known = UNITS.iter().find(|(name, _)| name.eq_ignore_ascii_case(unit));
+    known.filter(|_| unit != "M").map(|(_, micros)| *micros)
 }
 
 /// Multiplies a number that may have a fraction. `None` if the product has one.
@@ -72,6 +87,12 @@ fn times(number: &str, factor: u64) -> Option<u64> {
 /// The text is not a duration. The error says what is valid.
 pub fn parse_flag(text: &str) -> Result<Duration, String> {
     parse(text, BareUnit::Millis).ok_or_else(|| format!("expected {DURATION_VALID}"))
+}
+
+/// Formats a setting for a message, in a form that [`parse`] reads: `500µs`, `1.5s` or `0`.
+#[must_use]
+pub fn format(duration: Duration) -> String {
+    if duration.is_zero() { "0".to_owned() } else { format!("{duration:?}") }
 }
 
 #[cfg(test)]
@@ -105,13 +126,27 @@ mod tests {
             ("5 ", BareUnit::Millis, None),
             (" 5", BareUnit::Millis, None),
             ("1  s", BareUnit::Millis, None),
-            ("1min", BareUnit::Millis, None),
-            ("1S", BareUnit::Millis, None),
+            ("1min", BareUnit::Millis, Some(60_000_000)),
+            ("2MS", BareUnit::Micros, Some(2_000)),
+            ("500µs", BareUnit::Millis, Some(500)),
+            ("1ms500 μs", BareUnit::Millis, Some(1_500)),
+            ("1M", BareUnit::Millis, None),
+            ("1µ", BareUnit::Millis, None),
+            ("1s ", BareUnit::Millis, None),
             ("18446744073709551615s", BareUnit::Millis, None),
             ("99999999999999999999", BareUnit::Millis, None),
         ];
         for (text, bare, micros) in cases {
             assert_eq!(parse(text, bare), micros.map(Duration::from_micros), "{text:?}");
         }
+    }
+
+    #[test]
+    fn formatted_duration_is_read_back() {
+        for micros in [0, 1, 500, 1_000, 1_001, 1_500_000, 90_000_001] {
+            let duration = Duration::from_micros(micros);
+            assert_eq!(parse(&format(duration), BareUnit::Millis), Some(duration));
+        }
+        assert_eq!(format(Duration::ZERO), "0");
     }
 }

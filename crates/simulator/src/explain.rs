@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeSet, error::Error, fmt::Write};
 
-use locklab_locks::fault::Action;
+use locklab_locks::{duration, fault::Action};
 use locklab_report::{Timeline, timeline::from_history};
 
 use crate::{
@@ -101,8 +101,8 @@ fn buyers(plan: &Plan, report: &Seen) -> impl Iterator<Item = (u64, String)> {
             None => String::new(),
         };
         let response = response.as_deref().unwrap_or("disconnected before the response");
-        let work = buyer.work;
-        let how = format!("retry={policy}, work {work:?}{fault_text}");
+        let work = duration::format(buyer.work);
+        let how = format!("retry={policy}, work {work}{fault_text}");
         (buyer.comes_ms, format!("buyer {number} calls process {process} ({how}) → {response}"))
     })
 }

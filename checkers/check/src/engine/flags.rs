@@ -4,7 +4,7 @@ use std::ffi::OsString;
 
 use tokio::time::Duration;
 
-use locklab_parsers::duration;
+use locklab_parsers::duration::{self, DURATION_UNITS};
 
 /// A command line, quoted for a shell.
 pub(crate) fn shell_words(command: &[OsString]) -> String {
@@ -28,7 +28,7 @@ pub(crate) fn between(
     move |text| match duration::parse_flag(text) {
         Ok(duration) if (min..=max).contains(&duration) => Ok(duration),
         _ => Err(format!(
-            "expected a duration from {} to {}, such as 5s",
+            "expected a duration from {} to {}, such as 5s. {DURATION_UNITS}",
             seconds(min),
             seconds(max)
         )),

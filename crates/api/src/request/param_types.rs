@@ -9,7 +9,7 @@ use utoipa::openapi::schema::{AdditionalProperties, ObjectBuilder, SchemaType, T
 
 use crate::{request::strict_json::StrictJson, response::problem::Valid};
 use locklab_locks::{
-    duration::{self, BareUnit, DURATION_PATTERN},
+    duration::{self, BareUnit, DURATION_PATTERN, DURATION_UNITS},
     fault::{FAULT_PATTERN, FAULT_VALID, Fault},
     mistake::Mistake,
     wait::RetryPolicy,
@@ -89,7 +89,8 @@ impl Input for Delay {
     fn valid() -> Valid {
         let max = DELAY_MAX.as_secs();
         format!(
-            "a duration of at most {max}s, such as 5ms. A number without a unit means microseconds"
+            "a duration of at most {max}s, such as 5ms. {DURATION_UNITS}. A number without a \
+             unit means microseconds"
         )
         .into()
     }
@@ -121,11 +122,11 @@ impl<const MAX: u64, const IS_WHOLE: bool> Input for BoundedDuration<MAX, IS_WHO
         if IS_WHOLE {
             format!(
                 "a duration from 1ms to {MAX}s, such as 500ms. The duration must be a whole \
-                 number of milliseconds"
+                 number of milliseconds. {DURATION_UNITS}"
             )
             .into()
         } else {
-            format!("a duration of at most {MAX}s, such as 500ms").into()
+            format!("a duration of at most {MAX}s, such as 500ms. {DURATION_UNITS}").into()
         }
     }
 
@@ -153,7 +154,8 @@ impl Input for IdleExpiry {
     }
 
     fn valid() -> Valid {
-        format!("a duration from 1m to 365d, such as 12h, or the word {FOREVER}").into()
+        format!("a duration from 1m to 365d, such as 12h, or the word {FOREVER}. {DURATION_UNITS}")
+            .into()
     }
 
     fn schema() -> ObjectBuilder {

@@ -18,7 +18,10 @@ use crate::{
     },
 };
 use locklab_lab::Lab;
-use locklab_locks::wait::{RetryOptions, RetryPolicy};
+use locklab_locks::{
+    duration,
+    wait::{RetryOptions, RetryPolicy},
+};
 use locklab_report::{LockOutcome, RunEntry};
 use locklab_shop::{
     measure::{cpu, sample},
@@ -52,7 +55,8 @@ impl Load {
     pub(super) fn describe(&self) -> String {
         let Self { buyers, duration, work, ttl, processes, .. } = self;
         let clients = race::describe_clients(*buyers, *processes, ["client", "clients"]);
-        format!("{clients} for {duration:?} (work {work:?}, TTL {ttl:?})")
+        let work = duration::format(*work);
+        format!("{clients} for {duration:?} (work {work}, TTL {ttl:?})")
     }
 }
 

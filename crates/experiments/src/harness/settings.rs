@@ -7,7 +7,10 @@ use parking_lot::Mutex;
 use strum::VariantArray;
 use tokio::time::Duration;
 
-use locklab_locks::wait::{RetryOptions, RetryPolicy};
+use locklab_locks::{
+    duration,
+    wait::{RetryOptions, RetryPolicy},
+};
 use locklab_report::Part;
 use locklab_shop::order::Order;
 
@@ -107,12 +110,12 @@ impl Row {
         };
         vec![
             buyers,
-            work.map_or_else(|| "sampled".to_owned(), |work| format!("{work:?}")),
-            format!("{ttl:?}"),
+            work.map_or_else(|| "sampled".to_owned(), duration::format),
+            duration::format(ttl),
             Vec::from_iter(policies.map(|it| it.name())).join(", "),
-            format!("{base:?}"),
-            format!("{cap:?}"),
-            format!("{wait:?}"),
+            duration::format(base),
+            duration::format(cap),
+            duration::format(wait),
             max_retries,
         ]
     }

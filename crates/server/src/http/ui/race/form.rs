@@ -12,7 +12,7 @@ use crate::http::{
     state::App,
     ui::{self, Page},
 };
-use locklab_locks::{mistake::Mistake, wait::RetryPolicy};
+use locklab_locks::{duration::DURATION_PATTERN, mistake::Mistake, wait::RetryPolicy};
 use locklab_report::counted;
 use locklab_shop::{
     strategy::{Strategy, StrategyId},
@@ -126,8 +126,8 @@ impl Form<'_> {
 
     fn time(&self, name: &str, label: &str, hint: &str) -> Markup {
         let input = html! {
-            input type="text" name=(name) value=(self.text(name)) pattern="[0-9]+(ms|s)?"
-                title="a whole number with a unit, such as 20ms or 2s" required;
+            input type="text" name=(name) value=(self.text(name)) pattern=(DURATION_PATTERN)
+                title="a number with a unit, such as 20ms or 2s" required;
         };
         self.field(name, label, &input, hint)
     }
