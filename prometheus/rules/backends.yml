@@ -94,7 +94,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.backend }} is slow'
+          summary: 'Requests to {{ $labels.backend }} are slow'
           description: >-
             The p99 latency of {{ $labels.backend }} was above 50ms and at most {{ $value | humanizeDuration }} in the
             last minute, as Locklab measured it. Each purchase waits for several backend requests.
@@ -114,7 +114,7 @@ groups:
           summary: 'The {{ $labels.backend }} connection pool is saturated'
           description: >-
             The p99 wait for a {{ $labels.backend }} connection was above 100ms and at most
-            {{ $value | humanizeDuration }} in the last minute. The pool is the bottleneck, not the lock.
+            {{ $value | humanizeDuration }} in the last minute.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#poolsaturated
           dashboard: http://127.0.0.1:3000/d/locklab-backends
 
@@ -124,10 +124,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'The {{ $labels.backend }} connection pool is exhausted'
+          summary: 'Requests time out at the {{ $labels.backend }} connection pool'
           description: >-
             Requests timed out waiting for a {{ $labels.backend }} connection (about {{ printf "%.0f" $value }} in
-            the last minute). All connections are busy, or held by requests that wait for a row or a lock.
+            the last minute).
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#pooltimeouts
           dashboard: http://127.0.0.1:3000/d/locklab-backends
 

@@ -98,7 +98,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, backend: redis}
             exp_annotations:
-              summary: 'redis is slow'
+              summary: 'Requests to redis are slow'
               description: 'The p99 latency of redis was above 50ms and at most 100ms in the last minute, as Locklab measured it. Each purchase waits for several backend requests.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#backendslow'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
@@ -107,7 +107,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, backend: redis}
             exp_annotations:
-              summary: 'redis is slow'
+              summary: 'Requests to redis are slow'
               description: 'The p99 latency of redis was above 50ms and at most 100ms in the last minute, as Locklab measured it. Each purchase waits for several backend requests.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#backendslow'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
@@ -162,7 +162,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, backend: mysql}
             exp_annotations:
-              summary: 'mysql is slow'
+              summary: 'Requests to mysql are slow'
               description: 'The p99 latency of mysql was above 50ms and at most 100ms in the last minute, as Locklab measured it. Each purchase waits for several backend requests.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#backendslow'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
@@ -183,7 +183,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, backend: redis}
             exp_annotations:
               summary: 'The redis connection pool is saturated'
-              description: 'The p99 wait for a redis connection was above 100ms and at most 250ms in the last minute. The pool is the bottleneck, not the lock.'
+              description: 'The p99 wait for a redis connection was above 100ms and at most 250ms in the last minute.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#poolsaturated'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
       - eval_time: 110s
@@ -192,7 +192,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, backend: redis}
             exp_annotations:
               summary: 'The redis connection pool is saturated'
-              description: 'The p99 wait for a redis connection was above 100ms and at most 250ms in the last minute. The pool is the bottleneck, not the lock.'
+              description: 'The p99 wait for a redis connection was above 100ms and at most 250ms in the last minute.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#poolsaturated'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
       - {eval_time: 200s, alertname: PoolSaturated}
@@ -209,8 +209,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, backend: postgres}
             exp_annotations:
-              summary: 'The postgres connection pool is exhausted'
-              description: 'Requests timed out waiting for a postgres connection (about 3 in the last minute). All connections are busy, or held by requests that wait for a row or a lock.'
+              summary: 'Requests time out at the postgres connection pool'
+              description: 'Requests timed out waiting for a postgres connection (about 3 in the last minute).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#pooltimeouts'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
       - {eval_time: 90s, alertname: PoolTimeouts}
