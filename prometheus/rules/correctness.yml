@@ -134,9 +134,9 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.lock }} leases expired before the work finished'
+          summary: '{{ $labels.lock }} leases expired before their release'
           description: >-
-            Leases of lock={{ $labels.lock }} on {{ $labels.instance }} expired before the work finished (about
+            Leases of lock={{ $labels.lock }} on {{ $labels.instance }} expired before their release (about
             {{ printf "%.0f" $value }} in the last 5 minutes).
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#ttlviolations
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
@@ -161,10 +161,10 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'The TTL of {{ $labels.lock }} is too short for the work'
+          summary: 'Many {{ $labels.lock }} leases expire before their release'
           description: >-
             {{ $value | humanizePercentage }} of lock={{ $labels.lock }} leases on {{ $labels.instance }} expired
-            before the work finished in the last 5 minutes.
+            before their release in the last 5 minutes.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#ttlviolations
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 

@@ -29,11 +29,19 @@ groups:
         expr: |
           sum without (gate) (increase(locklab_scheduler_wait_seconds_sum[1m]))
           / (instance:locklab_scheduler_wait_seconds_count:increase1m > 0)
+      - record: instance_lock:locklab_lock_hold_lag_seconds:mean_rate1m
+        expr: rate(locklab_lock_hold_lag_seconds_sum[1m]) / (rate(locklab_lock_hold_lag_seconds_count[1m]) > 0)
+      - record: instance_lock:locklab_lock_hold_lag_seconds_per_hold_seconds:ratio_rate1m
+        expr: rate(locklab_lock_hold_lag_seconds_sum[1m]) / (rate(locklab_lock_hold_seconds_sum[1m]) > 0)
 
       # A busy instance with 64 clients waits for a few milliseconds. The minimum count excludes a small burst
       # that meets a stall of the machine. If purchases spend over four times as long waiting for locks and holding
       # them, the locks are the limit.
       # To reproduce: wrk -c5000 -d30s "http://127.0.0.1:8080/purchase?lock=atomic"
+      #
+      # Event loop lag lengthens the holds long before that, and then the alert has a `lock` label. The minimum of
+      # 1 ms excludes the wake-up of an idle thread, which is a large share of a hold without work.
+      # To reproduce: wrk -c50 -d30s "http://127.0.0.1:8080/purchase?lock=safe"
       - alert: LocklabSaturated
         expr: |
           instance:locklab_scheduler_wait_seconds:mean_rate1m > 0.02
@@ -42,6 +50,11 @@ groups:
               sum without (lock, outcome) (rate(locklab_lock_wait_seconds_sum[1m]))
                 + sum without (lock) (rate(locklab_lock_hold_seconds_sum[1m]))
               > 4 * sum without (gate) (rate(locklab_scheduler_wait_seconds_sum[1m]))
+          or
+          instance_lock:locklab_lock_hold_lag_seconds_per_hold_seconds:ratio_rate1m > 0.25
+            and instance_lock:locklab_lock_hold_lag_seconds:mean_rate1m > 0.001
+            and increase(locklab_lock_hold_lag_seconds_sum[1m]) > 0.5
+            and increase(locklab_lock_hold_lag_seconds_count[1m]) >= 10
         for: 15s
         keep_firing_for: 1m
         labels:
@@ -49,7 +62,9 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} has more work than CPU'
           description: >-
-            New purchases and retries waited {{ $value | humanizeDuration }} on average for their turn on
+            {{ if $labels.lock }}Holders of lock={{ $labels.lock }} spent {{ $value | humanizePercentage }} of their
+            hold time waiting for the CPU{{ else }}New purchases and retries waited {{ $value | humanizeDuration }} on
+            average for their turn{{ end }} on
             {{ $labels.instance }} in the last minute. That delay is Locklab's, and not the lock's.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#locklabsaturated
           dashboard: http://127.0.0.1:3000/d/locklab-overview
@@ -132,7 +147,7 @@ groups:
           summary: 'Queue consumer elections are flapping'
           description: >-
             {{ $labels.job }} elected {{ printf "%.1f" $value }} queue consumers per second in the last minute, more
-            than two per purchase. Consumers lose their leases before they serve a request.
+            than two per purchase. So most consumers serve no request.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#queueelectionsflapping
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock=queue
 

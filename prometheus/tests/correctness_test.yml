@@ -606,8 +606,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'safe leases expired before the work finished'
-              description: 'Leases of lock=safe on a:8080 expired before the work finished (about 1 in the last 5 minutes).'
+              summary: 'safe leases expired before their release'
+              description: 'Leases of lock=safe on a:8080 expired before their release (about 1 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 200s
@@ -615,8 +615,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'safe leases expired before the work finished'
-              description: 'Leases of lock=safe on a:8080 expired before the work finished (about 1 in the last 5 minutes).'
+              summary: 'safe leases expired before their release'
+              description: 'Leases of lock=safe on a:8080 expired before their release (about 1 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - {eval_time: 320s, alertname: TtlViolations}
@@ -634,14 +634,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'safe leases expired before the work finished'
-              description: 'Leases of lock=safe on a:8080 expired before the work finished (about 11 in the last 5 minutes).'
+              summary: 'safe leases expired before their release'
+              description: 'Leases of lock=safe on a:8080 expired before their release (about 11 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'The TTL of safe is too short for the work'
-              description: '1.1% of lock=safe leases on a:8080 expired before the work finished in the last 5 minutes.'
+              summary: 'Many safe leases expire before their release'
+              description: '1.1% of lock=safe leases on a:8080 expired before their release in the last 5 minutes.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 200s
@@ -649,14 +649,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'safe leases expired before the work finished'
-              description: 'Leases of lock=safe on a:8080 expired before the work finished (about 11 in the last 5 minutes).'
+              summary: 'safe leases expired before their release'
+              description: 'Leases of lock=safe on a:8080 expired before their release (about 11 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'The TTL of safe is too short for the work'
-              description: '1.1% of lock=safe leases on a:8080 expired before the work finished in the last 5 minutes.'
+              summary: 'Many safe leases expire before their release'
+              description: '1.1% of lock=safe leases on a:8080 expired before their release in the last 5 minutes.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
 
@@ -672,14 +672,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'safe leases expired before the work finished'
-              description: 'Leases of lock=safe on a:8080 expired before the work finished (about 10 in the last 5 minutes).'
+              summary: 'safe leases expired before their release'
+              description: 'Leases of lock=safe on a:8080 expired before their release (about 10 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'The TTL of safe is too short for the work'
-              description: '10% of lock=safe leases on a:8080 expired before the work finished in the last 5 minutes.'
+              summary: 'Many safe leases expire before their release'
+              description: '10% of lock=safe leases on a:8080 expired before their release in the last 5 minutes.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
 
@@ -703,26 +703,26 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: safe}
             exp_annotations:
-              summary: 'safe leases expired before the work finished'
-              description: 'Leases of lock=safe on a:8080 expired before the work finished (about 9 in the last 5 minutes).'
+              summary: 'safe leases expired before their release'
+              description: 'Leases of lock=safe on a:8080 expired before their release (about 9 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: watchdog}
             exp_annotations:
-              summary: 'watchdog leases expired before the work finished'
-              description: 'Leases of lock=watchdog on a:8080 expired before the work finished (about 18 in the last 5 minutes).'
+              summary: 'watchdog leases expired before their release'
+              description: 'Leases of lock=watchdog on a:8080 expired before their release (about 18 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=watchdog'
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: naive}
             exp_annotations:
-              summary: 'naive leases expired before the work finished'
-              description: 'Leases of lock=naive on a:8080 expired before the work finished (about 50 in the last 5 minutes).'
+              summary: 'naive leases expired before their release'
+              description: 'Leases of lock=naive on a:8080 expired before their release (about 50 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=naive'
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
-              summary: 'fenced leases expired before the work finished'
-              description: 'Leases of lock=fenced on a:8080 expired before the work finished (about 12 in the last 5 minutes).'
+              summary: 'fenced leases expired before their release'
+              description: 'Leases of lock=fenced on a:8080 expired before their release (about 12 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
 
@@ -806,13 +806,13 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
-              summary: 'fenced leases expired before the work finished'
-              description: 'Leases of lock=fenced on a:8080 expired before the work finished (about 27 in the last 5 minutes).'
+              summary: 'fenced leases expired before their release'
+              description: 'Leases of lock=fenced on a:8080 expired before their release (about 27 in the last 5 minutes).'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'
           - exp_labels: {severity: critical, job: locklab, instance: 'a:8080', lock: fenced}
             exp_annotations:
-              summary: 'The TTL of fenced is too short for the work'
-              description: '100% of lock=fenced leases on a:8080 expired before the work finished in the last 5 minutes.'
+              summary: 'Many fenced leases expire before their release'
+              description: '100% of lock=fenced leases on a:8080 expired before their release in the last 5 minutes.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#ttlviolations'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=fenced'

@@ -216,7 +216,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab}
             exp_annotations:
               summary: 'Queue consumer elections are flapping'
-              description: 'locklab elected 1.5 queue consumers per second in the last minute, more than two per purchase. Consumers lose their leases before they serve a request.'
+              description: 'locklab elected 1.5 queue consumers per second in the last minute, more than two per purchase. So most consumers serve no request.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#queueelectionsflapping'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=queue'
       - eval_time: 115s
@@ -225,7 +225,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab}
             exp_annotations:
               summary: 'Queue consumer elections are flapping'
-              description: 'locklab elected 1.5 queue consumers per second in the last minute, more than two per purchase. Consumers lose their leases before they serve a request.'
+              description: 'locklab elected 1.5 queue consumers per second in the last minute, more than two per purchase. So most consumers serve no request.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#queueelectionsflapping'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=queue'
       - {eval_time: 130s, alertname: QueueElectionsFlapping}
@@ -450,3 +450,32 @@ tests:
     alert_rule_test:
       - {eval_time: 30s, alertname: LocklabSaturated}
       - {eval_time: 60s, alertname: LocklabSaturated}
+
+  - name: lag is blamed if it lengthens many holds, and not if it is a small share, short, rare or little in all
+    interval: 1s
+    input_series:
+      - {series: 'locklab_lock_hold_seconds_sum{job="locklab", instance="a:8080", lock="safe"}', values: '0+0.5x60'}
+      - {series: 'locklab_lock_hold_lag_seconds_sum{job="locklab", instance="a:8080", lock="safe"}', values: '0+0.3x60'}
+      - {series: 'locklab_lock_hold_lag_seconds_count{job="locklab", instance="a:8080", lock="safe"}', values: '0+100x60'}
+      - {series: 'locklab_lock_hold_seconds_sum{job="locklab", instance="a:8080", lock="fenced"}', values: '0+1.3x60'}
+      - {series: 'locklab_lock_hold_lag_seconds_sum{job="locklab", instance="a:8080", lock="fenced"}', values: '0+0.3x60'}
+      - {series: 'locklab_lock_hold_lag_seconds_count{job="locklab", instance="a:8080", lock="fenced"}', values: '0+100x60'}
+      - {series: 'locklab_lock_hold_seconds_sum{job="locklab", instance="a:8080", lock="mutex"}', values: '0+0.1x60'}
+      - {series: 'locklab_lock_hold_lag_seconds_sum{job="locklab", instance="a:8080", lock="mutex"}', values: '0+0.09x60'}
+      - {series: 'locklab_lock_hold_lag_seconds_count{job="locklab", instance="a:8080", lock="mutex"}', values: '0+100x60'}
+      - {series: 'locklab_lock_hold_seconds_sum{job="locklab", instance="a:8080", lock="etcd"}', values: '0+0.5x60'}
+      - {series: 'locklab_lock_hold_lag_seconds_sum{job="locklab", instance="a:8080", lock="etcd"}', values: '0+0.3x60'}
+      - {series: 'locklab_lock_hold_lag_seconds_count{job="locklab", instance="a:8080", lock="etcd"}', values: '0+0.1x60'}
+      - {series: 'locklab_lock_hold_seconds_sum{job="locklab", instance="a:8080", lock="naive"}', values: '0+0.005x60'}
+      - {series: 'locklab_lock_hold_lag_seconds_sum{job="locklab", instance="a:8080", lock="naive"}', values: '0+0.003x60'}
+      - {series: 'locklab_lock_hold_lag_seconds_count{job="locklab", instance="a:8080", lock="naive"}', values: '0+1x60'}
+    alert_rule_test:
+      - eval_time: 60s
+        alertname: LocklabSaturated
+        exp_alerts:
+          - exp_labels: {severity: warning, job: locklab, instance: 'a:8080', lock: safe}
+            exp_annotations:
+              summary: 'a:8080 has more work than CPU'
+              description: "Holders of lock=safe spent 60% of their hold time waiting for the CPU on a:8080 in the last minute. That delay is Locklab's, and not the lock's."
+              runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#locklabsaturated'
+              dashboard: 'http://127.0.0.1:3000/d/locklab-overview'

@@ -101,7 +101,7 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: '{{ $labels.backend }} is slow'
+            summary: 'Requests to {{ $labels.backend }} are slow'
             description: >-
               The p99 latency of {{ $labels.backend }} was above 50ms and at most {{ $value | humanizeDuration }} in the
               last minute, as Locklab measured it. Each purchase waits for several backend requests.
@@ -121,7 +121,7 @@ spec:
             summary: 'The {{ $labels.backend }} connection pool is saturated'
             description: >-
               The p99 wait for a {{ $labels.backend }} connection was above 100ms and at most
-              {{ $value | humanizeDuration }} in the last minute. The pool is the bottleneck, not the lock.
+              {{ $value | humanizeDuration }} in the last minute.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#poolsaturated
             dashboard: http://grafana.monitoring.svc/d/locklab-backends
 
@@ -131,10 +131,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'The {{ $labels.backend }} connection pool is exhausted'
+            summary: 'Requests time out at the {{ $labels.backend }} connection pool'
             description: >-
               Requests timed out waiting for a {{ $labels.backend }} connection (about {{ printf "%.0f" $value }} in
-              the last minute). All connections are busy, or held by requests that wait for a row or a lock.
+              the last minute).
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#pooltimeouts
             dashboard: http://grafana.monitoring.svc/d/locklab-backends
 
@@ -384,9 +384,9 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: '{{ $labels.lock }} leases expired before the work finished'
+            summary: '{{ $labels.lock }} leases expired before their release'
             description: >-
-              Leases of lock={{ $labels.lock }} on {{ $labels.instance }} expired before the work finished (about
+              Leases of lock={{ $labels.lock }} on {{ $labels.instance }} expired before their release (about
               {{ printf "%.0f" $value }} in the last 5 minutes).
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#ttlviolations
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
@@ -411,10 +411,10 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: 'The TTL of {{ $labels.lock }} is too short for the work'
+            summary: 'Many {{ $labels.lock }} leases expire before their release'
             description: >-
               {{ $value | humanizePercentage }} of lock={{ $labels.lock }} leases on {{ $labels.instance }} expired
-              before the work finished in the last 5 minutes.
+              before their release in the last 5 minutes.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#ttlviolations
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 
@@ -733,11 +733,19 @@ spec:
           expr: |
             sum without (gate) (increase(locklab_scheduler_wait_seconds_sum[1m]))
             / (instance:locklab_scheduler_wait_seconds_count:increase1m > 0)
+        - record: instance_lock:locklab_lock_hold_lag_seconds:mean_rate1m
+          expr: rate(locklab_lock_hold_lag_seconds_sum[1m]) / (rate(locklab_lock_hold_lag_seconds_count[1m]) > 0)
+        - record: instance_lock:locklab_lock_hold_lag_seconds_per_hold_seconds:ratio_rate1m
+          expr: rate(locklab_lock_hold_lag_seconds_sum[1m]) / (rate(locklab_lock_hold_seconds_sum[1m]) > 0)
 
         # A busy instance with 64 clients waits for a few milliseconds. The minimum count excludes a small burst
         # that meets a stall of the machine. If purchases spend over four times as long waiting for locks and holding
         # them, the locks are the limit.
         # To reproduce: wrk -c5000 -d30s "http://locklab.locklab.svc:8080/purchase?lock=atomic"
+        #
+        # Event loop lag lengthens the holds long before that, and then the alert has a `lock` label. The minimum of
+        # 1 ms excludes the wake-up of an idle thread, which is a large share of a hold without work.
+        # To reproduce: wrk -c50 -d30s "http://locklab.locklab.svc:8080/purchase?lock=safe"
         - alert: LocklabSaturated
           expr: |
             instance:locklab_scheduler_wait_seconds:mean_rate1m > 0.02
@@ -746,6 +754,11 @@ spec:
                 sum without (lock, outcome) (rate(locklab_lock_wait_seconds_sum[1m]))
                   + sum without (lock) (rate(locklab_lock_hold_seconds_sum[1m]))
                 > 4 * sum without (gate) (rate(locklab_scheduler_wait_seconds_sum[1m]))
+            or
+            instance_lock:locklab_lock_hold_lag_seconds_per_hold_seconds:ratio_rate1m > 0.25
+              and instance_lock:locklab_lock_hold_lag_seconds:mean_rate1m > 0.001
+              and increase(locklab_lock_hold_lag_seconds_sum[1m]) > 0.5
+              and increase(locklab_lock_hold_lag_seconds_count[1m]) >= 10
           for: 15s
           keep_firing_for: 1m
           labels:
@@ -753,7 +766,9 @@ spec:
           annotations:
             summary: '{{ $labels.instance }} has more work than CPU'
             description: >-
-              New purchases and retries waited {{ $value | humanizeDuration }} on average for their turn on
+              {{ if $labels.lock }}Holders of lock={{ $labels.lock }} spent {{ $value | humanizePercentage }} of their
+              hold time waiting for the CPU{{ else }}New purchases and retries waited {{ $value | humanizeDuration }} on
+              average for their turn{{ end }} on
               {{ $labels.instance }} in the last minute. That delay is Locklab's, and not the lock's.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#locklabsaturated
             dashboard: http://grafana.monitoring.svc/d/locklab-overview
@@ -836,7 +851,7 @@ spec:
             summary: 'Queue consumer elections are flapping'
             description: >-
               {{ $labels.job }} elected {{ printf "%.1f" $value }} queue consumers per second in the last minute, more
-              than two per purchase. Consumers lose their leases before they serve a request.
+              than two per purchase. So most consumers serve no request.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#queueelectionsflapping
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock=queue
 

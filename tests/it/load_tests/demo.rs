@@ -74,7 +74,7 @@ async fn demo_script_runs_as_written() {
     let expected: [&[&str]; 4] = [
         &["lock=none</code>: 50 sold, 49 oversold", "As intended"],
         &["lock=safe</code>: 1 sold, 0 oversold", "No problems"],
-        &["Warning: <code>lock=safe</code> oversold", "because the work outlasted the TTL"],
+        &["Critical: <code>lock=safe</code> oversold", " expired"],
         &["lock=fenced</code>: 1 sold, 0 oversold", "lock=watchdog</code>: 1 sold, 0 oversold"],
     ];
     assert_eq!(commands.len(), expected.len());

@@ -28,7 +28,7 @@ const FULLNESS_THRESHOLD: f64 = 0.8;
 const CHECKS: [(&str, &str); 12] = [
     ("Oversold", "a supposedly safe strategy oversells"),
     ("LostUpdates", "a supposedly safe strategy overwrites a sale"),
-    ("TtlViolations", "a lock expires before the work finishes"),
+    ("TtlViolations", "a lease ends before its release"),
     ("LockMisused", "a purchase is told to misuse its lock"),
     ("LockStuck", "a lock that is never released blocks a product"),
     ("HoldNearTtl", "locks are held for most of their TTL"),

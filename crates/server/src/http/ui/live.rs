@@ -19,7 +19,7 @@ use crate::http::{
         self, Page, alerts,
         live_data::{
             View,
-            alert_rules::{Alert, SHORT_WINDOW, Severity, firing_alerts},
+            alert_rules::{Alert, SCHEDULER_WAIT_THRESHOLD, SHORT_WINDOW, Severity, firing_alerts},
             time_series::{SPAN, TimeSeriesStore},
         },
         process_table,
@@ -176,8 +176,10 @@ fn now(series_store: &TimeSeriesStore) -> Markup {
         let fires = active.iter().any(|it| it.alert == alert && it.severity != Severity::Expected);
         (name, ui::format_thousands(count), count == 0.0, count > 0.0 && !fires)
     };
-    let is_saturated = active.iter().any(|it| it.alert == "LocklabSaturated");
     let scheduler_wait = series_store.load(SHORT_WINDOW).scheduler_wait.mean();
+    // The alert also fires for lag within holds, which this tile does not show.
+    let is_saturated = active.iter().any(|it| it.alert == "LocklabSaturated")
+        && scheduler_wait.is_some_and(|wait| wait > SCHEDULER_WAIT_THRESHOLD);
     let scheduler_wait =
         scheduler_wait.map_or_else(|| "–".to_owned(), |it| format!("{:.0} ms", it * 1e3));
     let shed = series_store.load(SPAN).all_shed();

@@ -2,12 +2,18 @@
 
 use locklab_shop::strategy::{Strategy, server::Store};
 
-/// The fix for leases that expire before the work has finished.
+pub const SATURATION: &str = "That delay is Locklab's, and not the lock's. Raise `--servers`, give \
+    Locklab more CPU, or use fewer clients.";
+/// The fix for a symptom of long holds, while Locklab lengthens them.
+pub const LAGGING_HOLDS: &str = "Locklab's own delay lengthens each hold. Remove that delay first, \
+    with fewer clients or more CPU.";
+
+/// The fix for leases that expire before their release.
 pub fn expiry(strategy: &Strategy) -> &'static str {
     let rejects_stale_writes = strategy.has_fencing_token() || strategy.locks_rows();
     match (strategy.renews_leases, rejects_stale_writes) {
         // Whether it renews its lease or issues fencing tokens is up to its code.
-        _ if strategy.key().is_custom() => "Raise the TTL, or shorten the work.",
+        _ if strategy.key().is_custom() => "Raise the TTL, or shorten the hold.",
         (false, false) if strategy.store == Store::Postgres => {
             "This strategy is correct only within its TTL. Raise the TTL, or use \
              `lock=postgres-row`, whose row lock cannot expire before the write."
@@ -22,13 +28,16 @@ pub fn expiry(strategy: &Strategy) -> &'static str {
         }
         (false, true) => {
             "The data store keeps an expired lease from overselling, but purchases may fail or \
-             wait. Raise the TTL, or shorten the work."
+             wait. Raise the TTL, or shorten the hold."
         }
         (true, false) => {
-            "The lease was not renewed in time. Raise the TTL above the longest pause, or use \
-             `lock=fenced`, which rejects stale writes."
+            "Renewal does not cover a long pause, or a backend that loses the lease. Raise the TTL \
+             above the longest pause, or use `lock=fenced`, which rejects stale writes."
         }
-        (true, true) => "The lease was not renewed in time. Raise the TTL above the longest pause.",
+        (true, true) => {
+            "Renewal does not cover a long pause, or a backend that loses the lease. Raise the TTL \
+             above the longest pause."
+        }
     }
 }
 

@@ -6,7 +6,7 @@ use tokio::time::Duration;
 use super::{advice, time_series::TimeSeriesStore};
 use locklab_api::scrape::{Buckets, Counts, Load};
 use locklab_report::{counted, summary::short};
-use locklab_shop::strategy::{Expected, Strategy};
+use locklab_shop::strategy::Strategy;
 
 /// The window for oversells, lost updates and TTL violations, and the window for all else.
 const LONG_WINDOW: Duration = Duration::from_secs(300);
@@ -27,6 +27,15 @@ pub const SCHEDULER_WAIT_THRESHOLD: f64 = 0.02;
 const TURNS_MIN: f64 = 500.0;
 /// The locks are the limit instead if their waits and holds took over this many times as long.
 const LOCK_TIME_FACTOR: f64 = 4.0;
+/// It is also saturated if, in at least `SAMPLES_MIN` holds of a strategy, the event loop lag was
+/// over this share of the hold time, over `LAG_THRESHOLD` per hold, and over `LAG_SUM_MIN` in all,
+/// in seconds.
+const LAG_SHARE_THRESHOLD: f64 = 0.25;
+const LAG_THRESHOLD: f64 = 0.001;
+const LAG_SUM_MIN: f64 = 0.5;
+/// TTL violations are critical from this number on, if they are over this share of all holds.
+const VIOLATIONS_MIN: f64 = 10.0;
+const VIOLATIONS_SHARE_THRESHOLD: f64 = 0.01;
 
 /// An alert whose condition is met.
 #[derive(Debug, Clone, PartialEq)]
@@ -41,9 +50,10 @@ pub struct Alert {
 /// The most serious comes first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Severity {
-    /// A strategy that is meant to be safe corrupted the stock, or a strategy cannot sell.
+    /// A strategy that is meant to be safe corrupted the stock or loses many leases, or a strategy
+    /// cannot sell.
     Critical,
-    /// Something is slow or may fail soon, or a strategy was used beyond its guarantee.
+    /// Something is slow, or may fail soon.
     Warning,
     /// An unsafe strategy or a race oversold on purpose.
     Expected,
@@ -79,7 +89,8 @@ pub fn firing_alerts(series_store: &TimeSeriesStore) -> Vec<Alert> {
     let totals = series_store.totals(SHORT_WINDOW);
     let lock_time = totals.iter().map(|(_, it)| it.wait.sum() + it.hold.sum()).sum();
     let load = load_alerts(&series_store.load(SHORT_WINDOW), lock_time);
-    load.into_iter().chain(long).chain(stuck_alerts).chain(short).chain(races).collect()
+    let lag = traffic(SHORT_WINDOW).filter_map(|(id, counts)| lag_alert(id.row(), &counts));
+    load.into_iter().chain(lag).chain(long).chain(stuck_alerts).chain(short).chain(races).collect()
 }
 
 fn units(counts: &Counts) -> String {
@@ -117,10 +128,14 @@ fn safety_alerts(strategy: &Strategy, counts: &Counts) -> Vec<Alert> {
     };
     let oversold = format!("oversold {}", units(counts));
     if strategy.is_safe_on_many() {
-        let (cause, fix, severity) = damage_cause(strategy, counts);
-        add("Oversold", counts.oversold, oversold + &cause, fix, severity);
+        let expired =
+            (counts.violations > 0.0).then(|| format!("{} expired", leases(counts.violations)));
+        let facts = coincidences(expired.into_iter().chain(mistake_facts(counts)));
+        let fix = "Stop selling, and find the cause in the audit on the Products page. Do not \
+            reset the product, because that erases the evidence.";
+        add("Oversold", counts.oversold, oversold + &facts, fix, Severity::Critical);
         let lost = format!("lost {}", counted(counts.lost_updates as u64, "update", "updates"));
-        add("LostUpdates", counts.lost_updates, lost + &cause, fix, severity);
+        add("LostUpdates", counts.lost_updates, lost + &facts, fix, Severity::Critical);
     } else {
         let finding = oversold + &coincidences(mistake_facts(counts));
         let fix = "This strategy is unsafe by design, so this does not count as a problem.";
@@ -135,27 +150,31 @@ fn safety_alerts(strategy: &Strategy, counts: &Counts) -> Vec<Alert> {
         );
         add("LockMisused", count, finding, mistake.fix(), Severity::Warning);
     }
-    let finding = format!("let {} expire before the work finished", leases(counts.violations));
-    add("TtlViolations", counts.violations, finding, advice::expiry(strategy), Severity::Warning);
+    let finding = format!(
+        "lost {} before the release{}",
+        leases(counts.violations),
+        coincidences(own_delay_fact(counts).into_iter())
+    );
+    let is_frequent = counts.violations >= VIOLATIONS_MIN
+        && counts.violations > VIOLATIONS_SHARE_THRESHOLD * counts.hold.count();
+    let is_critical = is_frequent && strategy.is_safe_on_many();
+    let severity = if is_critical { Severity::Critical } else { Severity::Warning };
+    add("TtlViolations", counts.violations, finding, advice::expiry(strategy), severity);
     alerts
 }
 
-/// What the counters tell about the cause of an oversell or a lost update: a suffix for the
-/// finding, the fix, and the severity.
-fn damage_cause(strategy: &Strategy, counts: &Counts) -> (String, &'static str, Severity) {
-    // Each holder that outlasts its TTL explains one stale write. Any more damage has another cause.
-    let is_beyond_guarantee = strategy.expected == Expected::ExactWithinTtl
-        && counts.oversold.max(counts.lost_updates) <= counts.age.above(1.0);
-    if is_beyond_guarantee && counts.mistakes.is_empty() {
-        let cause = ", because the work outlasted the TTL".to_owned();
-        return (cause, advice::expiry(strategy), Severity::Warning);
-    }
-    let expired =
-        (counts.violations > 0.0).then(|| format!("{} expired", leases(counts.violations)));
-    let facts = coincidences(expired.into_iter().chain(mistake_facts(counts)));
-    let fix = "Stop selling, and find the cause in the audit on the Products page. Do not reset \
-        the product, because that erases the evidence.";
-    (facts, fix, if is_beyond_guarantee { Severity::Warning } else { Severity::Critical })
+/// The share of the hold time that was event loop lag, if that shows saturation.
+fn own_delay(counts: &Counts) -> Option<f64> {
+    let lag = &counts.hold_lag;
+    let is_significant =
+        lag.count() >= SAMPLES_MIN && lag.sum() > LAG_SUM_MIN.max(LAG_THRESHOLD * lag.count());
+    let share = lag.sum() / counts.hold.sum();
+    (is_significant && share > LAG_SHARE_THRESHOLD).then_some(share)
+}
+
+fn own_delay_fact(counts: &Counts) -> Option<String> {
+    let share = own_delay(counts)?;
+    Some(format!("{:.0}% of the hold time was a wait for Locklab's CPU", share * 100.0))
 }
 
 /// Finds high contention, long waits and long hold times.
@@ -168,6 +187,8 @@ fn latency_alerts(strategy: &Strategy, counts: &Counts) -> Vec<Alert> {
     let mut alerts = Vec::new();
     let mut add = |alert, finding: String, fix| {
         let what = format!("`lock={}` has {finding}", strategy.name);
+        // Each of these grows with the hold time.
+        let fix = if own_delay(counts).is_some() { advice::LAGGING_HOLDS } else { fix };
         alerts.push(Alert { alert, what, fix, severity: Severity::Warning });
     };
     let contention = counts.contention().unwrap_or_default();
@@ -177,20 +198,39 @@ fn latency_alerts(strategy: &Strategy, counts: &Counts) -> Vec<Alert> {
     }
     if let Some((lower, upper)) = above(&counts.wait, WAIT_THRESHOLD) {
         let finding = format!("a p99 lock wait between {lower} s and {upper} s");
-        add("LockWaitHigh", finding, "Shorten the critical section, or reduce concurrency.");
+        // The lock explains the slowest 1% only if as many purchases found it held.
+        let fix = match contention >= 0.01 {
+            true => "Shorten the critical section, or reduce concurrency.",
+            false => {
+                "Under 1% of purchases found the lock held. Check the latency of the backend, its \
+                 connection pool, and the scheduler wait."
+            }
+        };
+        add("LockWaitHigh", finding, fix);
     }
     if let Some((lower, upper)) = above(&counts.age, TTL_RATIO_THRESHOLD) {
         let [lower, upper] = [lower, upper].map(|ratio| 100.0 * ratio);
         let finding = format!("a p99 hold time between {lower:.0}% and {upper:.0}% of the TTL");
         let fix = match counts.age.above(1.0) > 0.0 {
             true => {
-                "Leases already expire before their release. Raise the TTL, or shorten the work."
+                "Leases already expire before their release. Raise the TTL, or shorten the hold."
             }
             false => "Raise the TTL before leases start to expire.",
         };
         add("HoldNearTtl", finding, fix);
     }
     alerts
+}
+
+/// Finds saturation that lengthens the holds, which begins long before anything waits at a gate.
+fn lag_alert(strategy: &Strategy, counts: &Counts) -> Option<Alert> {
+    let fact = own_delay_fact(counts)?;
+    Some(Alert {
+        alert: "LocklabSaturated",
+        what: format!("Locklab is saturated: under `lock={}`, {fact}", strategy.name),
+        fix: advice::SATURATION,
+        severity: Severity::Warning,
+    })
 }
 
 /// Finds saturation and shed requests. `lock_time` is the sum of all waits and holds, in seconds.
@@ -204,8 +244,7 @@ fn load_alerts(Load { scheduler_wait, shed }: &Load, lock_time: f64) -> Vec<Aler
             "Locklab is saturated: new purchases and retries waited {} ms on average for its CPU",
             short(wait * 1e3)
         ),
-        fix: "That delay is Locklab's, and not the lock's. Raise `--servers`, give Locklab more \
-            CPU, or use fewer clients.",
+        fix: advice::SATURATION,
         severity: Severity::Warning,
     });
     // A draining server rejects purchases on purpose.

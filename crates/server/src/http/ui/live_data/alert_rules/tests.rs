@@ -39,6 +39,12 @@ fn thresholds_match_the_prometheus_rules() {
         ("LocklabSaturated", format!("mean_rate1m > {SCHEDULER_WAIT_THRESHOLD}")),
         ("LocklabSaturated", format!("increase1m >= {TURNS_MIN}")),
         ("LocklabSaturated", format!("> {LOCK_TIME_FACTOR} * sum without (gate)")),
+        ("LocklabSaturated", format!("ratio_rate1m > {LAG_SHARE_THRESHOLD}")),
+        ("LocklabSaturated", format!("lag_seconds:mean_rate1m > {LAG_THRESHOLD}")),
+        ("LocklabSaturated", format!("lag_seconds_count[1m]) >= {SAMPLES_MIN}")),
+        ("LocklabSaturated", format!("lag_seconds_sum[1m]) > {LAG_SUM_MIN}")),
+        ("TtlViolations", format!("increase5m >= {VIOLATIONS_MIN}")),
+        ("TtlViolations", format!(") > {VIOLATIONS_SHARE_THRESHOLD}")),
         ("RequestsShed", "{reason!=\"draining\"}[1m]) > 0".to_owned()),
         ("HighContention", format!("per_purchases:ratio_rate1m > {CONTENTION_THRESHOLD}")),
         (
@@ -50,9 +56,10 @@ fn thresholds_match_the_prometheus_rules() {
         ("HoldNearTtl", format!("p99_rate1m > {TTL_RATIO_THRESHOLD}")),
         ("HoldNearTtl", format!("[1m])) >= {SAMPLES_MIN}")),
     ] {
-        let (_, rule) = rules.split_once(&format!("- alert: {alert}\n")).expect(alert);
-        let rule = rule.split("annotations:").next().unwrap_or_default();
-        assert!(rule.contains(&condition), "{alert}: {condition} in {rule}");
+        let heading = format!("- alert: {alert}\n");
+        let mut own =
+            rules.split(&heading).skip(1).filter_map(|it| it.split("annotations:").next());
+        assert!(own.any(|rule| rule.contains(&condition)), "{alert}: {condition}");
         assert!(docs.contains(&format!("\n### {alert}\n")), "{alert}");
     }
 }
@@ -67,7 +74,7 @@ fn numbers_agree_with_their_nouns() {
             .collect::<Vec<_>>()
     };
     let expected = |unit: &str, lease: &str| {
-        let expired = format!("`lock=safe` let {lease} expire before the work finished");
+        let expired = format!("`lock=safe` lost {lease} before the release");
         [format!("`lock=safe` oversold {unit}. In the same period, {lease} expired"), expired]
     };
     assert_eq!(alerts_for(1.0), expected("1 unit", "1 lease"));
@@ -127,16 +134,75 @@ fn a_p99_is_given_by_its_bucket() {
     assert!(late[1].contains("between 100% and 125% of the TTL. Leases already"), "{late:?}");
 }
 
+/// Counters have no product, so they prove no cause. Prometheus rates each of these critical too.
 #[test]
-fn a_mistake_beside_an_expiry_is_not_called_the_cause() {
-    let mut counts = Counts { oversold: 1.0, violations: 2.0, ..histograms(&[12.0; 2]) };
-    let oversold = |counts: &Counts| safety_alerts(StrategyId::Safe.row(), counts).remove(0);
-    assert!(oversold(&counts).what.ends_with("because the work outlasted the TTL"));
-    counts.mistakes.insert(Mistake::FailOpen, 1.0);
-    let Alert { what, severity, .. } = oversold(&counts);
-    let facts = "`lock=safe` oversold 1 unit. In the same period, 2 leases expired, and 1 purchase \
-        ran with `mistake=fail-open`";
-    assert_eq!((what.as_str(), severity), (facts, Severity::Warning));
+fn an_oversell_is_critical_whatever_happened_beside_it() {
+    for (oversold, units) in [(1.0, "1 unit"), (5.0, "5 units")] {
+        let mut counts = Counts { oversold, violations: 2.0, ..histograms(&[12.0; 2]) };
+        counts.mistakes.insert(Mistake::FailOpen, 1.0);
+        let Alert { what, severity, .. } = safety_alerts(StrategyId::Safe.row(), &counts).remove(0);
+        let facts = format!(
+            "`lock=safe` oversold {units}. In the same period, 2 leases expired, and 1 purchase \
+             ran with `mistake=fail-open`"
+        );
+        assert_eq!((what, severity), (facts, Severity::Critical));
+    }
+}
+
+/// This many holds, each with this duration and this event loop lag, in seconds.
+fn holds(count: usize, hold: f64, lag: f64) -> Counts {
+    let exporter = Exporter::default();
+    for (definition, sample) in [(&def::LOCK_HOLD, hold), (&def::LOCK_HOLD_LAG, lag)] {
+        let histogram = definition.histogram(exporter.registry(), &[("lock", "safe")]);
+        (0..count).for_each(|_| histogram.record(sample));
+    }
+    Scrape::of(&exporter.render_overview()).strategies[StrategyId::Safe].clone()
+}
+
+#[test]
+fn frequent_ttl_violations_of_a_safe_strategy_are_critical() {
+    for (id, violations, count, severity) in [
+        (StrategyId::Safe, 11.0, 1_000, Severity::Critical),
+        (StrategyId::Safe, 10.0, 1_000, Severity::Warning),
+        (StrategyId::Safe, 9.0, 9, Severity::Warning),
+        (StrategyId::Naive, 50.0, 50, Severity::Warning),
+    ] {
+        let counts = Counts { violations, ..holds(count, 0.1, 0.0) };
+        assert_eq!(safety_alerts(id.row(), &counts)[0].severity, severity, "{violations}");
+    }
+}
+
+#[test]
+fn lag_is_blamed_only_if_it_lengthens_many_holds() {
+    let safe = StrategyId::Safe.row();
+    let alerts = |counts: Counts| {
+        let counts = Counts { contended: 100.0, violations: 1.0, ..counts };
+        let alerts = lag_alert(safe, &counts).into_iter().chain(safety_alerts(safe, &counts));
+        let alerts = alerts.chain(latency_alerts(safe, &counts));
+        Vec::from_iter(alerts.map(|it| format!("{}. {}", it.what, it.fix)))
+    };
+    let [saturation, violations, contention] = &alerts(holds(200, 0.005, 0.003))[..] else {
+        panic!("three alerts are expected");
+    };
+    let fact = "60% of the hold time was a wait for Locklab's CPU";
+    assert!(saturation.contains(fact) && violations.contains(fact), "{saturation} {violations}");
+    assert!(contention.ends_with(advice::LAGGING_HOLDS), "{contention}");
+
+    for (count, hold, lag) in
+        [(9, 5.0, 3.0), (100, 0.005, 0.003), (200, 0.013, 0.003), (1_000, 0.001, 0.0009)]
+    {
+        let text = alerts(holds(count, hold, lag)).concat();
+        assert!(!text.contains("Locklab") && text.contains("critical section"), "{text}");
+    }
+}
+
+#[test]
+fn a_long_wait_is_blamed_on_the_lock_only_with_contention() {
+    for (contended, is_blamed) in [(0.0, false), (5.0, true)] {
+        let counts = Counts { contended, uncontended: 15.0, ..histograms(&[3.0; 20]) };
+        let Alert { alert, fix, .. } = latency_alerts(StrategyId::Safe.row(), &counts).remove(0);
+        assert_eq!((alert, fix.contains("critical section")), ("LockWaitHigh", is_blamed));
+    }
 }
 
 #[test]
