@@ -20,6 +20,11 @@ const SERVER_METRICS: &[(&Definition, Read<Scrape>)] = &[
     (&def::RESETS, |it, _, value| it.resets = value),
     (&def::LEASES_ENDED_BY_FORCE, |it, _, value| it.ended_by_force = value),
     (&def::SCHEDULER_WAIT, |it, labels, value| it.load.scheduler_wait.read(labels, value)),
+    (&def::HTTP_REQUEST_DURATION, |it, labels, value| {
+        if labels.get("http_route") == "/purchase" {
+            it.load.request_latency.read(labels, value);
+        }
+    }),
     (&def::REQUESTS_SHED, |it, labels, value| {
         it.load.shed.insert(labels.get("reason").to_owned(), value);
     }),
@@ -223,11 +228,13 @@ impl Counts {
     }
 }
 
-/// The signs that Locklab itself is the bottleneck, over all strategies.
+/// What is measured over all strategies together.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Load {
     /// How long new purchases and retries waited for their turn, in seconds.
     pub scheduler_wait: Buckets,
+    /// How long purchase requests took, whatever their status, in seconds.
+    pub request_latency: Buckets,
     /// Shed purchases, by reason. No count is 0.
     pub shed: BTreeMap<String, f64>,
 }
@@ -236,6 +243,7 @@ impl Load {
     /// Adds another load this many times. -1 subtracts it.
     pub fn add(&mut self, other: &Self, factor: f64) {
         self.scheduler_wait.merge(&other.scheduler_wait, factor);
+        self.request_latency.merge(&other.request_latency, factor);
         for (reason, count) in &other.shed {
             *self.shed.entry(reason.clone()).or_default() += factor * count;
         }

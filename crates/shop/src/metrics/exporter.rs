@@ -28,10 +28,9 @@ pub fn definitions() -> impl Iterator<Item = &'static Definition> {
     lists.into_iter().flatten().copied()
 }
 
-/// The histograms that have two thirds of all series, and that no live page shows.
-const DETAILS: [&Definition; 5] = [
+/// The histograms that have many series, and that no live page shows.
+const DETAILS: [&Definition; 4] = [
     &BACKEND_REQUEST_DURATION,
-    &def::HTTP_REQUEST_DURATION,
     &def::LOCK_ACQUISITION_RETRIES,
     &def::LOCK_HANDOFF,
     &def::RETRY_POLICY_WAIT,

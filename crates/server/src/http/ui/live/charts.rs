@@ -24,6 +24,8 @@ pub const MARK: char = '▼';
 const NO_DATA: f64 = f64::NAN;
 /// The style of a line in the colour of text, which no strategy has.
 const INK: usize = 4;
+/// Most servers add no latency. This chart then has no drawing, and the stylesheet hides it.
+const ADDED_LATENCY_ID: &str = "live-latency";
 
 pub struct Chart {
     pub id: &'static str,
@@ -38,7 +40,7 @@ pub struct Chart {
 /// The lines of a chart, each with the index of its style.
 type Lines = Vec<(usize, Curve)>;
 
-const CHARTS: [Chart; 10] = [
+const CHARTS: [Chart; 11] = [
     Chart {
         id: "live-contention",
         title: "Contention",
@@ -64,7 +66,7 @@ const CHARTS: [Chart; 10] = [
         limit: None,
     },
     Chart {
-        id: "live-latency",
+        id: ADDED_LATENCY_ID,
         title: "Added latency",
         description: "Per round trip to a backend, from --latency and spikes",
         unit: "ms",
@@ -85,6 +87,14 @@ const CHARTS: [Chart; 10] = [
         description: "Purchase requests per second",
         unit: "",
         lines: by_outcome,
+        limit: None,
+    },
+    Chart {
+        id: "live-request-latency",
+        title: "Request latency",
+        description: "Estimated p50 and p99 of all purchases over HTTP, including the work",
+        unit: "ms",
+        lines: request_latency,
         limit: None,
     },
     Chart {
@@ -137,6 +147,9 @@ pub fn draw(store: &TimeSeriesStore) -> impl IntoIterator<Item = (Chart, Markup)
             limit: chart.limit,
             marks: marks.map(|at| (at, MARK)).collect(),
         };
+        if chart.id == ADDED_LATENCY_ID && series.lines.is_empty() {
+            return (chart, Markup::default());
+        }
         (chart, svg::course_with_cuts(&series, &axis.labels(), &axis.cuts(), CHART_WIDTH))
     })
 }
@@ -173,7 +186,13 @@ fn scheduler_wait(steps: &[Step]) -> Lines {
     Vec::from_iter(line.map(|line| (0, line)))
 }
 
-/// A line for each backend with added latency, or else one line at 0.
+fn request_latency(steps: &[Step]) -> Lines {
+    let p50 = durations(steps, "p50", |step| step.load.request_latency.quantile(0.5));
+    let p99 = durations(steps, "p99", |step| step.load.request_latency.quantile(0.99));
+    [p50, p99].into_iter().flatten().enumerate().collect()
+}
+
+/// A line for each backend with added latency.
 fn added_latency(steps: &[Step]) -> Lines {
     let line = |name: &str| {
         let millis = |step: &Step| 1e3 * step.added_latency.get(name).unwrap_or(&0.0);
@@ -183,10 +202,7 @@ fn added_latency(steps: &[Step]) -> Lines {
         }
     };
     let backends = BTreeSet::from_iter(steps.iter().flat_map(|step| step.added_latency.keys()));
-    match backends.is_empty() && !steps.is_empty() {
-        true => vec![(INK, line("all backends"))],
-        false => backends.into_iter().map(|name| line(name)).enumerate().collect(),
-    }
+    backends.into_iter().map(|name| line(name)).enumerate().collect()
 }
 
 /// All strategies share the event loop, so its delay has one line.
@@ -288,6 +304,27 @@ mod tests {
             lines,
             [("safe", 500.0), ("postgres-row", 1000.0), ("Locklab's own delay", 250.0)]
         );
+    }
+
+    #[test]
+    fn request_latency_is_that_of_purchases() {
+        let exporter = Exporter::default();
+        let mut store = TimeSeriesStore::default();
+        let start = Instant::now();
+        store.add(start, Scrape::default(), BTreeMap::new());
+        for (route, seconds) in [("/purchase", 0.07), ("/reset", 9.0)] {
+            let labels = [("http_route", route)];
+            def::HTTP_REQUEST_DURATION.histogram(exporter.registry(), &labels).record(seconds);
+        }
+        def::PURCHASE_RETRIES.counter(exporter.registry(), &[("lock", "safe")]).increment(1);
+        let reading = Scrape::of(&exporter.render_overview());
+        store.add(start + Duration::from_secs(1), reading, BTreeMap::new());
+        let lines = request_latency(&TimeAxis::of(&store).steps());
+        let is_in_bucket = |line: &Curve| (50.0..=100.0).contains(&line.points[0].1);
+        assert_eq!(lines.iter().filter(|(_, line)| is_in_bucket(line)).count(), 2);
+
+        let empty = draw(&store).into_iter().filter(|(_, drawing)| drawing.0.is_empty());
+        assert_eq!(Vec::from_iter(empty.map(|(chart, _)| chart.title)), ["Added latency"]);
     }
 
     #[test]

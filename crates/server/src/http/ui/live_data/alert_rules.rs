@@ -234,7 +234,7 @@ fn lag_alert(strategy: &Strategy, counts: &Counts) -> Option<Alert> {
 }
 
 /// Finds saturation and shed requests. `lock_time` is the sum of all waits and holds, in seconds.
-fn load_alerts(Load { scheduler_wait, shed }: &Load, lock_time: f64) -> Vec<Alert> {
+fn load_alerts(Load { scheduler_wait, shed, .. }: &Load, lock_time: f64) -> Vec<Alert> {
     let is_significant =
         scheduler_wait.count() >= TURNS_MIN && lock_time <= LOCK_TIME_FACTOR * scheduler_wait.sum();
     let wait = scheduler_wait.mean().filter(|_| is_significant);
