@@ -215,7 +215,7 @@ def ratio_rows(results: dict[Cell, Result]) -> list[list[str]]:
             for is_hot in (True, False)
         ]
         return " / ".join(
-            f"{many.sales_per_second / max(few.sales_per_second, 1):.2f}"
+            f"{many.sales_per_second / max(few.sales_per_second, 1):.1f}"
             for few, many in pairs
             if few and many
         )
