@@ -79,10 +79,38 @@ export function percentage(name) {
   return ratio;
 }
 
+const UNIT_US = { us: 1, ms: 1e3, s: 1e6, m: 6e7 };
+const UNITS = '(the units are us, ms, s and m)';
+
+/**
+ * @param {string} name
+ * @param {string | undefined} fallback
+ * @param {string} valid
+ * @returns {string | undefined} A duration with a unit of UNIT_US, if any: `500µs` becomes `500us`.
+ */
+function durationText(name, fallback, valid) {
+  const value = setting(name, fallback, /^\d+(\.\d+)?( ?([uUµμmM]?[sS]|m|[mM][iI][nN]))?$/, `${valid} ${UNITS}`);
+  return value?.toLowerCase().replace(' ', '').replace(/[µμ]/, 'u').replace('min', 'm');
+}
+
+/**
+ * @param {string} name
+ * @param {string} fallback
+ * @param {'ms' | 's'} unit
+ * @param {string} example
+ * @returns {number} A positive duration, as a whole number of `unit`.
+ */
+function wholeDuration(name, fallback, unit, example) {
+  const valid = `a duration such as ${example}, in whole ${unit === 's' ? 'seconds' : 'milliseconds'}`;
+  const value = durationText(name, fallback, valid);
+  const count = Math.round(parseFloat(value) * UNIT_US[value.replace(/[\d.]+/, '')]) / UNIT_US[unit];
+  if (!Number.isInteger(count) || count < 1) refuse(name, `${valid} ${UNITS}`);
+  return count;
+}
+
 /** A duration of whole seconds or minutes, in seconds. */
 export function seconds(name, fallback) {
-  const value = setting(name, fallback, /^[1-9]\d*[sm]$/, 'a duration such as 30s or 5m');
-  return parseInt(value, 10) * (value.endsWith('m') ? 60 : 1);
+  return wholeDuration(name, fallback, 's', '30s or 5m');
 }
 
 /** The unit in which the server reads a plain number. */
@@ -97,14 +125,25 @@ export function unitNotes() {
 
 /** A duration that is the server's to read: undefined when not given, so that its default holds. */
 export function serverDuration(name, fallback) {
-  const value = setting(name, fallback, /^\d+(\.\d+)?(us|ms|s|m)?$/, 'a duration such as 250us, 5ms or 2s');
+  const value = durationText(name, fallback, 'a duration such as 250us, 5ms or 2s');
   return /^\d+$/.test(value) ? Number(value) : value;
+}
+
+/**
+ * @param {string} name
+ * @param {string} [fallback]
+ * @returns {string | undefined} Like `serverDuration`, but a plain number is refused.
+ */
+export function durationWithUnit(name, fallback) {
+  const valid = 'a duration such as 5ms or 2s';
+  const value = durationText(name, fallback, valid);
+  if (/\d$/.test(value)) refuse(name, `${valid} ${UNITS}`);
+  return value;
 }
 
 /** A duration in milliseconds, for the scripts that calculate with it and not only send it. */
 export function milliseconds(name, fallback) {
-  const value = setting(name, fallback, /^[1-9]\d*m?s$/, 'a duration such as 5ms or 2s');
-  return parseInt(value, 10) * (value.endsWith('ms') ? 1 : 1000);
+  return wholeDuration(name, fallback, 'ms', '5ms or 2s');
 }
 
 /** One of a few words. */

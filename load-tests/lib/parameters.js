@@ -1,11 +1,10 @@
 // Reads the variables that set purchase parameters, so that each means the same in every script.
 
-import { oneOf, serverDuration, text } from './config.js';
+import { durationWithUnit, oneOf, serverDuration } from './config.js';
 import { POLICIES } from './policies.js';
 
 /** With a `wait`, the time ends the retries, and not their number. */
 const RETRIES_MAX = 1000;
-const WITH_UNIT = [/^\d+(\.\d+)?(us|ms|s|m)$/, 'a duration such as 5ms or 2s'];
 
 /**
  * Members of a purchase's request. An undefined one is not sent, so the server's default applies.
@@ -34,9 +33,9 @@ export function readRetry(defaults = {}) {
  */
 export function readParameters(defaults = {}, retry = readRetry(defaults)) {
   // `wait` also limits the wait for a row lock or in `queue`, whatever the policy.
-  const wait = text('WAIT', defaults.wait, ...WITH_UNIT);
-  const base = text('BASE', defaults.base, ...WITH_UNIT);
-  const cap = text('CAP', defaults.cap, ...WITH_UNIT);
+  const wait = durationWithUnit('WAIT', defaults.wait);
+  const base = durationWithUnit('BASE', defaults.base);
+  const cap = durationWithUnit('CAP', defaults.cap);
   return {
     delay: serverDuration('DELAY', defaults.delay),
     ttl: serverDuration('TTL', defaults.ttl),

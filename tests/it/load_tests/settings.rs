@@ -59,6 +59,7 @@ async fn each_changed_setting_is_in_the_summary_and_its_files() {
         ("RETRY=fifo", "fifo", "retry", json!("fifo")),
         ("BASE=7ms", "7ms", "base_ms", json!(7)),
         ("CAP=1300ms", "1300ms", "cap_ms", json!(1300)),
+        ("BASE=7000µs", "7ms", "base_ms", json!(7)),
         ("WAIT=9s", "9s", "wait_ms", json!(9000)),
     ] {
         let variables = [&FILES[..], &["VUS=2", "RETRY=jitter", variable]].concat();
