@@ -84,6 +84,7 @@ planted_after_a_wait! {
     fails_open_on_timeout: "down", "Treat a timeout";
     keeps_connection_after_timeout: "down", "close the connection";
     renews_in_seconds: "crash", "Use the same unit";
+    heartbeat_in_wrong_unit: "early-release", "in the right unit";
     renews_without_owner: "late-renewal", "first compares the token";
     renewal_steals: "late-renewal", "first compares the token";
     renewal_drops_ttl: "crash", "Keep the TTL when you renew";

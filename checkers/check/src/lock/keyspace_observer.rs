@@ -63,6 +63,8 @@ pub(crate) struct Changes {
     pub effects: Vec<(KeyId, Effect)>,
     pub added: Vec<(KeyId, Vec<Entry>)>,
     pub removed: Vec<(KeyId, Vec<Entry>)>,
+    /// The keys that got a TTL which is too short to be pinned, so that they expire in real time.
+    pub cut: Vec<KeyId>,
     /// The start of each overwritten key's content, before and after.
     pub contents: Vec<(KeyId, [String; 2])>,
 }
@@ -245,6 +247,7 @@ impl Keyspace {
                 ttl_set_at = sent;
                 ttl = u64::try_from(left).ok().map(|left| requested_ttl(left, sent.elapsed()));
                 self.last_ttl = ttl.or(self.last_ttl);
+                changes.cut.extend(ttl.is_some_and(|ttl| ttl < PINNED.start).then(|| id.clone()));
             }
             changes.effects.extend(effect.map(|effect| (id.clone(), effect)));
             let expires_at = (pinned_expiry >= 0).then_some(pinned_expiry);

@@ -70,6 +70,8 @@ pub(crate) struct Record<'a> {
     pub has_timestamps: bool,
     pub holders_max: usize,
     pub is_run_once: bool,
+    /// Whether `--only` leaves the trial `early-release` in.
+    pub checks_early_release: bool,
 }
 
 /// A worker's critical section.
@@ -269,7 +271,7 @@ impl<'a> Record<'a> {
     }
 
     /// Names the cause of an overlap. `group` ends with the worker that entered last.
-    fn overlap(&self, sections: &[Section<'_>], group: &[&Section<'_>]) -> Violation {
+    fn overlap(&self, sections: &[Section<'_>], group: &[&Section<'a>]) -> Violation {
         let holder = group[group.len() - 2];
         let intruder = group[group.len() - 1];
         let first = group.iter().min_by_key(|section| section.granted()).unwrap_or(&holder);
@@ -281,13 +283,24 @@ impl<'a> Record<'a> {
             1 => format!("{name} entered while {} was working", holder.worker.name),
             permits => format!("{name} entered while {permits} others were working"),
         };
-        if let Some((section, step)) = group.iter().find_map(|it| Some((it, it.early_release?))) {
+        // A timer may send it while the holder works, in a run that ends before the holder's write.
+        let early_release = |section: &Section<'a>| {
+            let during_work = section.worker.steps_in(Phase::Work).filter(|it| it.finished() < at);
+            let last = during_work.filter(|it| it.effect(&self.profile.keys).is_some()).last();
+            section.early_release.or(last.filter(|step| step.ends(&self.profile.keys)))
+        };
+        if let Some((section, step)) = group.iter().find_map(|it| Some((it, early_release(it)?))) {
             let detail = format!(
                 "{}'s {} gave up the lock or cut its TTL before its write, and {result}",
                 section.worker.name, step.name
             );
             let at = section.worker.wrote.map_or(at, |wrote| wrote.max(at));
-            return Violation::new(Trial::EarlyRelease, detail, Trial::EarlyRelease.fix(), at);
+            // Without that trial, an overlap during the work still fails the one that found it.
+            let trial = match self.checks_early_release || section.early_release.is_some() {
+                true => Trial::EarlyRelease,
+                false => self.entry_trial(),
+            };
+            return Violation::new(trial, detail, Trial::EarlyRelease.fix(), at);
         }
         let mut steps =
             self.workers.iter().flat_map(|it| it.steps.iter().map(move |step| (it, step)));

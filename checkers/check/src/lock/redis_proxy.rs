@@ -330,13 +330,14 @@ impl<'a> Relay<'a> {
                 it.violate(error.reason);
                 Changes::default()
             });
-            let Changes { effects, added, removed, contents } = &mut changes;
+            let Changes { effects, added, removed, cut, contents } = &mut changes;
             if effects.len() > EFFECTS_MAX {
                 effects.sort_by_key(|(key, _)| !it.named_keys.contains(key));
                 effects.truncate(EFFECTS_MAX);
                 for entries in [added, removed] {
                     entries.retain(|(key, _)| effects.iter().any(|(kept, _)| kept == key));
                 }
+                cut.retain(|key| effects.iter().any(|(kept, _)| kept == key));
                 contents.retain(|(key, _)| effects.iter().any(|(kept, _)| kept == key));
                 keyspace.gaps.insert("only 16 of the keys that one command changed were judged");
             }

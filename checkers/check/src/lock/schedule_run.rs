@@ -63,6 +63,7 @@ async fn run_in(case: &mut Case<'_>, plan: &Plan, free: &FreeStates) -> Fallible
         has_timestamps,
         holders_max: case.args.holders.into(),
         is_run_once: case.args.once,
+        checks_early_release: case.args.trials().contains(&Trial::EarlyRelease),
     };
     // These schedules wait on purpose, so a lease that ends by the clock is no surprise.
     let is_timed = plan.schedule.actions().any(|action| match action {

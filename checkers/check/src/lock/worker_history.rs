@@ -200,6 +200,13 @@ impl Step {
         self.effects().iter().find(|(key, _)| keys.contains(key)).map(|(_, effect)| *effect)
     }
 
+    /// Whether this step deleted one of `keys`, or left it a TTL that ends at once. How soon Locklab
+    /// looks decides which of the two it sees.
+    pub(crate) fn ends(&self, keys: &[KeyId]) -> bool {
+        let mut cut = self.reply.iter().flat_map(|reply| &reply.changes.cut);
+        self.effect(keys) == Some(Effect::Deleted) || cut.any(|key| keys.contains(key))
+    }
+
     /// Whether this step stored a value in one of `keys`.
     pub(crate) fn stores(&self, keys: &[KeyId]) -> bool {
         self.effects().iter().any(|(key, effect)| keys.contains(key) && effect.is_store())
