@@ -1,11 +1,23 @@
 Checked:
   testbed: {versions: [Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
   catalog: {tables: [], indirect: [], routines: [], committing: [], compound: [], notifying: [], triggered: [], deferred: {}, unique: {}, cascading: [], neighbours: {}, is_mutable: false}
-  recording: {requests: 2, writing: 2, merged: 0, filtered: 0, checked: &117 ['POST /withdraw/leaking/* [variant a0fc5]', 'POST /withdraw/leaking/* [variant 63ed5]'], left_out: [], expired: [], invalid_pairs: 1, unreached_pairs: 0, background_tables: [], failure: null}
+  recording:
+    requests: 2
+    writing: 2
+    merged: 0
+    filtered: 0
+    checked: &112 ['POST /withdraw/leaking/* [variant a0fc5]', 'POST /withdraw/leaking/* [variant 63ed5]']
+    left_out: []
+    expired: []
+    invalid_pairs: 0
+    unraced_pairs: [{requests: [POST /withdraw/leaking/* (refused), 'POST /withdraw/leaking/* [variant a0fc5]'], is_gap: false}]
+    unreached_pairs: 0
+    background_tables: []
+    failure: null
   requests:
   - method: POST
     uri: "/withdraw/leaking/10"
-    headers: &1 [[host, !bytes "127.0.0.1:26916"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: &1 [[host, !bytes "127.0.0.1:23696"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -15,17 +27,17 @@ Checked:
       plan: &2 {order: [A], pauses: [], swaps_workers: false}
       fault: null
       steps:
-      - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock c382dc3329c04fe7b91\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'c382dc3329c04fe7b9143cfaf4676f57', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+      - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 3bc1ffb1128d4858948\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "3bc1ffb1128d4858948a9ede063958d5", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
       - &6 {slot: A, statement: &3 {Redis: {name: GET, text: GET balance, arguments: [!bytes 'balance'], keys: [[GET, !bytes 'balance']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "100"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
       - &7 {slot: A, statement: &8 {Redis: {name: DECRBY, text: DECRBY balance 10, arguments: [!bytes 'balance', [49, 48]], keys: [[DECRBY, !bytes 'balance']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "90"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-      - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock c382dc3329c04fe7b91\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'c382dc3329c04fe7b9143cfaf4676f57'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+      - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 3bc1ffb1128d4858948\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "3bc1ffb1128d4858948a9ede063958d5"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
       events: []
       trace: &23 [&4 [{id: &9 {actor: A, label: 2547978664, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0], &5 [{id: &10 {actor: A, label: 4062220998, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: &11 {actor: A, label: 4174854461, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 2], [{id: &12 {actor: A, label: 1823670652, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 3]]
       reached: 0
       exchanges: &24 [&13 {slot: A, request: POST /withdraw/leaking/10, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'paid'}]
       endings: {}
       logs: {}
-      state: {clock: {start: 0.0, length: 0.0}, changes: [], calls: [], violation: null, keys: [], key_changes: &25 [&123 {key: [0, !bytes 'balance'], old: "100", new: "90", has_ttl: false}], expired_keys: [], ports: [], delay_queues: [], has_unread_keys: false}
+      state: {clock: {start: 0.0, length: 0.0}, changes: [], calls: [], violation: null, keys: [], key_changes: &25 [&118 {key: [0, !bytes 'balance'], old: "100", new: "90", has_ttl: false}], expired_keys: [], ports: [], delay_queues: [], has_unread_keys: false}
   - method: POST
     uri: "/withdraw/leaking/5000"
     headers: *1
@@ -38,15 +50,15 @@ Checked:
       plan: *2
       fault: null
       steps:
-      - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 49a6b4ec63bb4233993\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "49a6b4ec63bb423399379e20372f2173", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+      - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 0ab582df345a4269b5c\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "0ab582df345a4269b5c642ae929053d9", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
       - &44 {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "90"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
       events: []
       trace: [*4, *5]
       reached: 0
-      exchanges: [{slot: A, request: POST /withdraw/leaking/5000, status: 400, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+      exchanges: [&74 {slot: A, request: POST /withdraw/leaking/5000, status: 400, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'too much'}]
       endings: {}
       logs: {}
-      state: {clock: {start: 0.0, length: 0.0}, changes: [], calls: [], violation: null, keys: [], key_changes: [{key: [0, !bytes 'wallet:lock'], old: null, new: "49a6b4ec63bb423399379e20372f2173", has_ttl: true}], expired_keys: [], ports: [], delay_queues: [], has_unread_keys: false}
+      state: {clock: {start: 0.0, length: 0.0}, changes: [], calls: [], violation: null, keys: [], key_changes: [{key: [0, !bytes 'wallet:lock'], old: null, new: "0ab582df345a4269b5c642ae929053d9", has_ttl: true}], expired_keys: [], ports: [], delay_queues: [], has_unread_keys: false}
   pairs:
   - operations: &28 [['POST /withdraw/leaking/* [variant a0fc5]', 'POST /withdraw/leaking/* [variant a0fc5]'], false]
     progress: {coverage: {run: [1, 0], missed: [0, 0], pending: [2, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
@@ -56,22 +68,22 @@ Checked:
       - plan: &31 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 7e250f4727794c3e8d7\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "7e250f4727794c3e8d7c3257ecda5a80", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock ad28b4c7ea9f4141a93\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'ad28b4c7ea9f4141a93d26ab8232e217', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *6
         - *7
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 7e250f4727794c3e8d7\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "7e250f4727794c3e8d7c3257ecda5a80"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 135108f3d38c485bbf0\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "135108f3d38c485bbf02bef0341711e7", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock ad28b4c7ea9f4141a93\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'ad28b4c7ea9f4141a93d26ab8232e217'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 17a4c0a0c326407a86c\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "17a4c0a0c326407a86cdcd5f303fa23b", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &32 {slot: B, statement: *3, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "90"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &33 {slot: B, statement: *8, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "80"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 135108f3d38c485bbf0\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "135108f3d38c485bbf02bef0341711e7"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 17a4c0a0c326407a86c\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "17a4c0a0c326407a86cdcd5f303fa23b"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: &34 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}]
         trace: &35
         - &26 [{id: *9, position: 0, pauses_before: 0, is_uncontended: false}, 0]
         - &27 [{id: *10, position: 0, pauses_before: 0, is_uncontended: false}, 1]
         - &50 [{id: *11, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - &119 [{id: *12, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - &120 [&77 {id: &15 {actor: B, label: 2547978664, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
-        - &121 [{id: &16 {actor: B, label: 4062220998, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - &114 [{id: *12, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - &115 [&73 {id: &15 {actor: B, label: 2547978664, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - &116 [{id: &16 {actor: B, label: 4062220998, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         - [{id: &17 {actor: B, label: 4174854461, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
         - [{id: &18 {actor: B, label: 1823670652, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 7]
         reached: 0
@@ -79,35 +91,35 @@ Checked:
         endings: &20 {A: &14 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *14}
         logs: {}
         state:
-          clock: {start: 1798831194.1153686, length: 0.1097710132598877}
+          clock: {start: 1798982449.3652098, length: 0.07572293281555176}
           changes: []
           calls: []
           violation: null
           keys: []
           key_changes: &21 [{key: [0, !bytes 'balance'], old: "100", new: "80", has_ttl: false}]
           expired_keys: []
-          ports: &22 [16272, 21132, 22221, 22927, 33801, 34305, 34379, 35019, 36171, 36777, 37801, 37867, 38171, 39565, 39715, 40247, 40571, 40711, 42119, 43089, 44409, 45907]
+          ports: &22 [14668, 16549, 27729, 28888, 33979, 34215, 34647, 34689, 36307, 38335, 38419, 40649, 41959, 42001, 42877, 43669, 43927, 44183, 44779, 45111, 45637, 45735]
           delay_queues: []
           has_unread_keys: false
-      - plan: &79 {order: [B, A], pauses: [], swaps_workers: false}
+      - plan: &76 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 2627bb3a98aa42ec90d\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "2627bb3a98aa42ec90dd0e2233a8da73", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - &124 {slot: B, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "100"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 1d74f961102d4dc5a8b\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "1d74f961102d4dc5a8b656c6891c5c3f", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - &119 {slot: B, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "100"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "90"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 2627bb3a98aa42ec90d\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "2627bb3a98aa42ec90dd0e2233a8da73"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 5907e269747245c7b25\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "5907e269747245c7b25008046a307575", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - &113 {slot: A, statement: *3, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "90"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 1d74f961102d4dc5a8b\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "1d74f961102d4dc5a8b656c6891c5c3f"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock dcf6c8ef1bc94f0d8fb\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'dcf6c8ef1bc94f0d8fb3060b5243acc7', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - &108 {slot: A, statement: *3, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "90"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *8, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "80"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 5907e269747245c7b25\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "5907e269747245c7b25008046a307575"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock dcf6c8ef1bc94f0d8fb\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'dcf6c8ef1bc94f0d8fb3060b5243acc7'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}]
         trace:
-        - &80 [{id: *15, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &81 [{id: *16, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &95 [{id: *17, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - &96 [{id: *18, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - &97 [&82 {id: *9, position: 1, pauses_before: 0, is_uncontended: true}, 4]
-        - &98 [{id: *10, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - &77 [{id: *15, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &78 [{id: *16, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &91 [{id: *17, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - &92 [{id: *18, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - &93 [&79 {id: *9, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - &94 [{id: *10, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         - [{id: *11, position: 1, pauses_before: 0, is_uncontended: true}, 6]
         - [{id: *12, position: 1, pauses_before: 0, is_uncontended: true}, 7]
         reached: 0
@@ -115,7 +127,7 @@ Checked:
         endings: *20
         logs: {}
         state:
-          clock: {start: 1798831194.2492101, length: 0.07044219970703125}
+          clock: {start: 1798982449.4844475, length: 0.10413217544555664}
           changes: []
           calls: []
           violation: null
@@ -132,18 +144,18 @@ Checked:
           plan: *2
           fault: null
           steps:
-          - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 99ee58acd16a42b0937\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "99ee58acd16a42b0937f8b13a53f4d14", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 1743cc037ffe4895a6e\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "1743cc037ffe4895a6ed8da30aec93f5", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
           - *6
           - *7
-          - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 99ee58acd16a42b0937\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "99ee58acd16a42b0937f8b13a53f4d14"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-          events: &127 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}]
+          - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 1743cc037ffe4895a6e\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "1743cc037ffe4895a6ed8da30aec93f5"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          events: &122 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}]
           trace: *23
           reached: 0
           exchanges: *24
-          endings: &128 {A: *14}
+          endings: &123 {A: *14}
           logs: {}
           state:
-            clock: {start: 1798831194.4726121, length: 0.06449747085571289}
+            clock: {start: 1798982449.7513223, length: 0.06139349937438965}
             changes: []
             calls: []
             violation: null
@@ -158,24 +170,24 @@ Checked:
             plan: &51 {order: [A, B], pauses: [*11], swaps_workers: false}
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 1ce9990c873e4a57b7b\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "1ce9990c873e4a57b7bc2d3c20708ec3", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 52531f34fa9a4729a29\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "52531f34fa9a4729a29f61dd01fb5ff5", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *6
             - *7
-            - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock a0b9cd672d9c438689a\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'a0b9cd672d9c438689ae256632d69a65', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 1ce9990c873e4a57b7b\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "1ce9990c873e4a57b7bc2d3c20708ec3"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            events: &69 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Answered: 4}, {Ended: A}]
-            trace: &70
+            - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 365b6f9bea334c72a43\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "365b6f9bea334c72a437efbd53a03273", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 52531f34fa9a4729a29\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "52531f34fa9a4729a29f61dd01fb5ff5"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            events: &67 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Answered: 4}, {Ended: A}]
+            trace: &68
             - *26
             - *27
             - &55 [&39 {id: *15, position: 1, pauses_before: 1, is_uncontended: false}, 3]
             - &59 [&40 {id: *11, position: 0, pauses_before: 1, is_uncontended: true}, 2]
             - &41 [&47 {id: *12, position: 0, pauses_before: 1, is_uncontended: true}, 4]
             reached: 1
-            exchanges: &42 [*13, &93 {slot: B, request: POST /withdraw/leaking/10, status: 423, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'busy'}]
-            endings: &43 {A: *14, B: &78 {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
+            exchanges: &42 [*13, &89 {slot: B, request: POST /withdraw/leaking/10, status: 423, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'busy'}]
+            endings: &43 {A: *14, B: &75 {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
             logs: {}
             state:
-              clock: {start: 1798831194.341741, length: 0.08112549781799316}
+              clock: {start: 1798982449.6404595, length: 0.0898900032043457}
               changes: []
               calls: []
               violation: null
@@ -205,20 +217,20 @@ Checked:
           are_known: false
           denied: [0]
           runs:
-          - trial: &90 {plan: *31, conditions: &37 {keys: [[0, !bytes 'wallet:lock']], expiring: [], is_real_time: false}, is_replay: false}
+          - trial: &87 {plan: *31, conditions: &37 {keys: [[0, !bytes 'wallet:lock']], expiring: [], is_real_time: false}, is_replay: false}
             run:
               Ok:
                 plan: *31
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 2ffeb7b9fd604fec870\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "2ffeb7b9fd604fec87011f235904324d", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 26100bfbfb884091919\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "26100bfbfb88409191916cf73542cf23", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *6
                 - *7
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 2ffeb7b9fd604fec870\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "2ffeb7b9fd604fec87011f235904324d"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock af113cb8f8c34268920\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'af113cb8f8c34268920e730f11e5c04a', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 26100bfbfb884091919\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "26100bfbfb88409191916cf73542cf23"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 2af719aef19e40d1bf9\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "2af719aef19e40d1bf979d481d64b87d", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *32
                 - *33
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock af113cb8f8c34268920\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'af113cb8f8c34268920e730f11e5c04a'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 2af719aef19e40d1bf9\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "2af719aef19e40d1bf979d481d64b87d"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: *34
                 trace: *35
                 reached: 0
@@ -226,7 +238,7 @@ Checked:
                 endings: *20
                 logs: {}
                 state:
-                  clock: {start: 1798831196.9235518, length: 0.08019042015075684}
+                  clock: {start: 1798982451.6129208, length: 0.27851414680480957}
                   changes: []
                   calls: []
                   violation: null
@@ -238,7 +250,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *37
-                  states: [[[Absent], [{Expiring: 89994}]], [[{Expiring: 89989}], [{Expiring: 89986}]], [[{Expiring: 89983}], [{Expiring: 89970}]], [[{Expiring: 89967}], [Absent]], [[Absent], [{Expiring: 89999}]], &61 [[{Expiring: 89998}], [{Expiring: 89997}]], [[{Expiring: 89995}], [{Expiring: 89993}]], [[{Expiring: 89992}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 89997}]], [[{Expiring: 89988}], [{Expiring: 89984}]], [[{Expiring: 89978}], [{Expiring: 89976}]], [[{Expiring: 89962}], [Absent]], [[Absent], [{Expiring: 89989}]], [[{Expiring: 89977}], [{Expiring: 89959}]], [[{Expiring: 89953}], [{Expiring: 89941}]], [[{Expiring: 89913}], [Absent]]]
             has_references: false
           - trial: {plan: &38 {order: [A, B], pauses: [*10], swaps_workers: false}, conditions: *37, is_replay: false}
             run:
@@ -246,11 +258,11 @@ Checked:
                 plan: *38
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 2a231bd5faff49d8a13\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "2a231bd5faff49d8a13b65d78dabf14b", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock df475e2feaf84fbba98\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'df475e2feaf84fbba98c03c7a2d0fff6', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *6
-                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 257f9a91a0c54627b20\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "257f9a91a0c54627b203018e4835104e", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 1c7f0e0327dc4bd5b4d\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "1c7f0e0327dc4bd5b4d597e5a4065e5c", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 - *7
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 2a231bd5faff49d8a13\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "2a231bd5faff49d8a13b65d78dabf14b"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock df475e2feaf84fbba98\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'df475e2feaf84fbba98c03c7a2d0fff6'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Ended: B}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Ended: A}]
                 trace:
                 - *26
@@ -263,7 +275,7 @@ Checked:
                 endings: *43
                 logs: {}
                 state:
-                  clock: {start: 1798831197.023816, length: 0.046152353286743164}
+                  clock: {start: 1798982451.9655373, length: 0.2525806427001953}
                   changes: []
                   calls: []
                   violation: null
@@ -275,7 +287,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *37
-                  states: [[[Absent], [{Expiring: 89999}]], [[{Expiring: 89993}], [{Expiring: 89992}]], [[{Expiring: 89986}], [{Expiring: 89982}]], [[{Expiring: 89970}], [{Expiring: 89968}]], [[{Expiring: 89966}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 89984}]], [[{Expiring: 89940}], [{Expiring: 89919}]], [[{Expiring: 89886}], [{Expiring: 89856}]], [[{Expiring: 89844}], [{Expiring: 89835}]], [[{Expiring: 89816}], [Absent]]]
             has_references: false
           - trial: {plan: *38, conditions: &48 {keys: [[0, !bytes 'wallet:lock']], expiring: [0], is_real_time: false}, is_replay: false}
             run:
@@ -283,14 +295,14 @@ Checked:
                 plan: *38
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 0ea316be1bbf4d2f9fe\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "0ea316be1bbf4d2f9fe43f41089a5d97", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock cbbe92fe266044e796e\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'cbbe92fe266044e796e86a858faf4a3c', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *44
-                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock e78a2b04fe854230af7\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'e78a2b04fe854230af7017d5083dbe83', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 8da93ac07eff4aedb57\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "8da93ac07eff4aedb57f4e544531f6a5", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - &53 {slot: B, statement: *3, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "100"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
                 - &54 {slot: B, statement: *8, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "90"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock e78a2b04fe854230af7\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'e78a2b04fe854230af7017d5083dbe83'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 8da93ac07eff4aedb57\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "8da93ac07eff4aedb57f4e544531f6a5"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - &52 {slot: A, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "80"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 0ea316be1bbf4d2f9fe\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "0ea316be1bbf4d2f9fe43f41089a5d97"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock cbbe92fe266044e796e\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'cbbe92fe266044e796e86a858faf4a3c'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Paused: 1}, {LockExpired: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 1}, {Answered: 6}, {Answered: 7}, {Ended: A}]
                 trace:
                 - *26
@@ -306,7 +318,7 @@ Checked:
                 endings: *20
                 logs: {}
                 state:
-                  clock: {start: 1798831197.0860765, length: 0.07851862907409668}
+                  clock: {start: 1798982452.3045878, length: 0.3427848815917969}
                   changes: []
                   calls: []
                   violation: null
@@ -318,7 +330,7 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *48
-                  states: [[[Absent], [{Expiring: 89998}]], [[Absent], [{Expiring: 89999}]], &68 [[{Expiring: 89989}], [{Expiring: 89988}]], [[{Expiring: 89986}], [{Expiring: 89984}]], [[{Expiring: 89982}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 89993}]], [[Absent], [{Expiring: 89999}]], [[{Expiring: 89992}], [{Expiring: 89983}]], [[{Expiring: 89960}], [{Expiring: 89939}]], [[{Expiring: 89926}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
           - trial: {plan: &49 {order: [A, B], pauses: [*12, *16], swaps_workers: false}, conditions: *48, is_replay: false}
             run:
@@ -326,30 +338,30 @@ Checked:
                 plan: *49
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock d6b35e4e96f04189848\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'd6b35e4e96f0418984895e89d31ad61a', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 71d5ebc1c3d642808d8\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "71d5ebc1c3d642808d8cce65f18371fc", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *6
                 - *7
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock d6b35e4e96f04189848\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'd6b35e4e96f0418984895e89d31ad61a'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock f379c688095143bdb7e\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'f379c688095143bdb7e31955f722d59a', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 71d5ebc1c3d642808d8\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "71d5ebc1c3d642808d8cce65f18371fc"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock dd36da3e2c8e43fca0a\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'dd36da3e2c8e43fca0a36e04c27039ad', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *32
                 - *33
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock f379c688095143bdb7e\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'f379c688095143bdb7e31955f722d59a'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock dd36da3e2c8e43fca0a\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'dd36da3e2c8e43fca0a36e04c27039ad'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {LockExpired: A}, {Answered: 4}, {Paused: 5}, {Answered: 3}, {Ended: A}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}]
                 trace:
                 - *26
                 - *27
                 - *50
                 - [*39, 4]
-                - [&64 {id: *12, position: 0, pauses_before: 2, is_uncontended: false}, 3]
+                - [&63 {id: *12, position: 0, pauses_before: 2, is_uncontended: false}, 3]
                 - [{id: *16, position: 1, pauses_before: 2, is_uncontended: true}, 5]
-                - [&65 {id: *17, position: 1, pauses_before: 2, is_uncontended: true}, 6]
-                - &66 [{id: *18, position: 1, pauses_before: 2, is_uncontended: true}, 7]
+                - [&64 {id: *17, position: 1, pauses_before: 2, is_uncontended: true}, 6]
+                - &65 [{id: *18, position: 1, pauses_before: 2, is_uncontended: true}, 7]
                 reached: 2
                 exchanges: *36
                 endings: *20
                 logs: {}
                 state:
-                  clock: {start: 1798831197.1756668, length: 0.04306769371032715}
+                  clock: {start: 1798982452.7305927, length: 0.3075907230377197}
                   changes: []
                   calls: []
                   violation: null
@@ -361,28 +373,28 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *48
-                  states: [[[Absent], [{Expiring: 89999}]], &136 [[{Expiring: 89998}], [{Expiring: 89998}]], &111 [[{Expiring: 89997}], [{Expiring: 89996}]], [[Absent], [{Expiring: 89999}]], [[{Expiring: 89994}], [{Expiring: 89993}]], [[{Expiring: 89988}], [{Expiring: 89987}]], &76 [[{Expiring: 89984}], [{Expiring: 89983}]], [[{Expiring: 89978}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 89987}]], [[{Expiring: 89972}], [{Expiring: 89963}]], [[{Expiring: 89952}], [{Expiring: 89932}]], [[Absent], [{Expiring: 89994}]], [[{Expiring: 89976}], [{Expiring: 89959}]], [[{Expiring: 89944}], [{Expiring: 89930}]], [[{Expiring: 89920}], [{Expiring: 89898}]], [[{Expiring: 89888}], [Absent]]]
             has_references: false
-          - trial: &138 {plan: *51, conditions: *48, is_replay: false}
+          - trial: &131 {plan: *51, conditions: *48, is_replay: false}
             run:
               Ok:
                 plan: *51
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 9a2ab86fcfa3413d820\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "9a2ab86fcfa3413d8201b2c9fd6d1c14", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 428fbfe5450d45dcb2e\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "428fbfe5450d45dcb2e36c6628708355", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *6
                 - *52
-                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 40d5f92730c44aa598f\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "40d5f92730c44aa598f7ec4d15ea20e2", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock be30797c78934247a80\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'be30797c78934247a80c0b9732c12b1f', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *53
                 - *54
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 40d5f92730c44aa598f\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "40d5f92730c44aa598f7ec4d15ea20e2"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 9a2ab86fcfa3413d820\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "9a2ab86fcfa3413d8201b2c9fd6d1c14"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock be30797c78934247a80\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'be30797c78934247a80c0b9732c12b1f'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 428fbfe5450d45dcb2e\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "428fbfe5450d45dcb2e36c6628708355"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {LockExpired: A}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}, {Answered: 2}, {Answered: 7}, {Ended: A}]
                 trace:
                 - *26
                 - *27
                 - *55
-                - &63 [*56, 4]
+                - &62 [*56, 4]
                 - [*57, 5]
                 - [*58, 6]
                 - *59
@@ -392,7 +404,7 @@ Checked:
                 endings: *20
                 logs: {}
                 state:
-                  clock: {start: 1798831197.259536, length: 0.02862548828125}
+                  clock: {start: 1798982453.256105, length: 0.1969144344329834}
                   changes: []
                   calls: []
                   violation: null
@@ -404,38 +416,38 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *48
-                  states: [[[Absent], [{Expiring: 89999}]], *61, [[Absent], [{Expiring: 90000}]], &67 [[{Expiring: 89999}], [{Expiring: 89999}]], *61, [[{Expiring: 89996}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
+                  states: [[[Absent], [{Expiring: 89991}]], &66 [[{Expiring: 89977}], [{Expiring: 89973}]], [[Absent], [{Expiring: 89995}]], [[{Expiring: 89976}], [{Expiring: 89971}]], [[{Expiring: 89960}], [{Expiring: 89956}]], [[{Expiring: 89949}], [Absent]], [[Absent], [Absent]], [[Absent], [Absent]]]
             has_references: false
-          - trial: {plan: &62 {order: [A, B], pauses: [*11, *17], swaps_workers: false}, conditions: *48, is_replay: false}
+          - trial: {plan: &61 {order: [A, B], pauses: [*11, *17], swaps_workers: false}, conditions: *48, is_replay: false}
             run:
               Ok:
-                plan: *62
+                plan: *61
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 85c76a304d664ad08a2\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "85c76a304d664ad08a2eddd794076319", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock ec095eaa01764a63a28\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'ec095eaa01764a63a28c186841f92e0d', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *6
                 - *7
-                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 1a7622b8a44f4b11bce\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "1a7622b8a44f4b11bce2f1243ec30e89", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 229aac0ae85943bf898\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "229aac0ae85943bf8980ccff826899e5", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *53
                 - *33
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 85c76a304d664ad08a2\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "85c76a304d664ad08a2eddd794076319"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 1a7622b8a44f4b11bce\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "1a7622b8a44f4b11bce2f1243ec30e89"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock ec095eaa01764a63a28\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'ec095eaa01764a63a28c186841f92e0d'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 229aac0ae85943bf898\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "229aac0ae85943bf8980ccff826899e5"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {LockExpired: A}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {Answered: 2}, {Answered: 6}, {Ended: A}, {Answered: 5}, {Answered: 7}, {Ended: B}]
                 trace:
                 - *26
                 - *27
                 - *55
-                - *63
+                - *62
                 - [{id: *11, position: 0, pauses_before: 2, is_uncontended: false}, 2]
-                - [*64, 6]
-                - [*65, 5]
-                - *66
+                - [*63, 6]
+                - [*64, 5]
+                - *65
                 reached: 2
                 exchanges: *36
                 endings: *20
                 logs: {}
                 state:
-                  clock: {start: 1798831197.2964325, length: 0.030676841735839844}
+                  clock: {start: 1798982453.489158, length: 0.23957562446594238}
                   changes: []
                   calls: []
                   violation: null
@@ -447,27 +459,27 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *48
-                  states: [[[Absent], [{Expiring: 90000}]], *67, [[Absent], [{Expiring: 90000}]], &137 [[{Expiring: 89997}], [{Expiring: 89997}]], [[{Expiring: 89996}], [{Expiring: 89996}]], [[{Expiring: 89995}], [{Expiring: 89994}]], *68, [[{Expiring: 89987}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 89988}]], [[{Expiring: 89976}], [{Expiring: 89970}]], [[Absent], [{Expiring: 89993}]], [[{Expiring: 89991}], [{Expiring: 89985}]], *66, [[{Expiring: 89964}], [{Expiring: 89945}]], [[{Expiring: 89923}], [{Expiring: 89897}]], [[{Expiring: 89885}], [Absent]]]
             has_references: false
-          - trial: {plan: *51, conditions: &71 {keys: [[0, !bytes 'wallet:lock']], expiring: [], is_real_time: false, denial: {key: 0, failure: Timeout}}, is_replay: false}
+          - trial: {plan: *51, conditions: &69 {keys: [[0, !bytes 'wallet:lock']], expiring: [], is_real_time: false, denial: {key: 0, failure: Timeout}}, is_replay: false}
             run:
               Ok:
                 plan: *51
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock c5dc1afba9ec47bfb58\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'c5dc1afba9ec47bfb5876552c02521ff', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock e5bcac33620d402992d\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'e5bcac33620d402992d9d81587e22c9b', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *6
                 - *7
-                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 086da1a696fd42d5943\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "086da1a696fd42d59433454c457b2294", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock c5dc1afba9ec47bfb58\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'c5dc1afba9ec47bfb5876552c02521ff'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: *69
-                trace: *70
+                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock dbd47375f34948e79c6\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'dbd47375f34948e79c66fdf4916d0fe7', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock e5bcac33620d402992d\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'e5bcac33620d402992d9d81587e22c9b'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *67
+                trace: *68
                 reached: 1
                 exchanges: *42
                 endings: *43
                 logs: {}
                 state:
-                  clock: {start: 1798831197.5949504, length: 0.032997846603393555}
+                  clock: {start: 1798982454.9395742, length: 0.12432098388671875}
                   changes: []
                   calls: []
                   violation: null
@@ -478,24 +490,24 @@ Checked:
                   delay_queues: []
                   has_unread_keys: false
                 lock_watch:
-                  conditions: *71
-                  states: [[[Absent], [{Expiring: 90000}]], &73 [[{Expiring: 89999}], [{Expiring: 89998}]], [[{Expiring: 89983}], [{Expiring: 89981}]], [[{Expiring: 89978}], [{Expiring: 89976}]], [[{Expiring: 89974}], [Absent]]]
+                  conditions: *69
+                  states: [[[Absent], [{Expiring: 89992}]], [[{Expiring: 89986}], [{Expiring: 89981}]], [[{Expiring: 89951}], [{Expiring: 89945}]], [[{Expiring: 89923}], [{Expiring: 89921}]], [[{Expiring: 89912}], [Absent]]]
             has_references: false
-          - trial: {plan: *51, conditions: &72 {keys: [[0, !bytes 'wallet:lock']], expiring: [], is_real_time: false, denial: {key: 0, failure: Error}}, is_replay: false}
+          - trial: {plan: *51, conditions: &70 {keys: [[0, !bytes 'wallet:lock']], expiring: [], is_real_time: false, denial: {key: 0, failure: Error}}, is_replay: false}
             run:
               Ok:
                 plan: *51
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 2367b73f21c0445ba29\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "2367b73f21c0445ba29033aacd29661c", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock f7118b97cb324a3d937\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'f7118b97cb324a3d937fb4289fde82bd', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *6
                 - *7
-                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock fba82d38aba14896a28\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'fba82d38aba14896a28cadba1f4f99b5', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Error: {message: locklab_source_probe, conflict: null}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: Reject, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 2367b73f21c0445ba29\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "2367b73f21c0445ba29033aacd29661c"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: *69
-                trace: *70
+                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock fbe2c6fd2c5243eabb1\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'fbe2c6fd2c5243eabb1df486acd0f472', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Error: {message: locklab_source_probe, conflict: null}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: Reject, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock f7118b97cb324a3d937\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'f7118b97cb324a3d937fb4289fde82bd'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *67
+                trace: *68
                 reached: 1
-                exchanges: &74
+                exchanges: &71
                 - *13
                 - slot: B
                   request: POST /withdraw/leaking/10
@@ -507,9 +519,42 @@ Checked:
                   body: !bytes "<!doctype html>\n<html lang=en>\n<title>500 Internal Server Error</title>\n<h1>Internal Server Error</h1>\n<p>The server encountered an internal error and was unable to complete your request. Either the server is overloaded or there is an error in the application.</p>\n"
                 endings: *43
                 logs:
-                  B: "[2027-01-01 19:19:57,656] ERROR in app: Exception on /withdraw/leaking/10 [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/wallet.py\", line 69, in withdraw\n    if not acquire():\n           ^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/wallet.py\", line 31, in acquire\n    return bool(store.set(key, flask.g.token, nx=True, ex=90))\n                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1437, in read_response\n    raise response\nredis.exceptions.ResponseError: REJECTED locklab_source_probe\n127.0.0.1 - - [01/Jan/2027 19:19:57] \"\e[35m\e[1mPOST /withdraw/leaking/10 HTTP/1.1\e[0m\" 500 -\n"
+                  B: "[2027-01-03 13:20:55,178] ERROR in app: Exception on /withdraw/leaking/10 [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/checkers/fixtures/apps/locks/wallet.py\", line 69, in withdraw\n    if not acquire():\n           ^^^^^^^^^\n  File \"/locklab/checkers/fixtures/apps/locks/wallet.py\", line 31, in acquire\n    return bool(store.set(key, flask.g.token, nx=True, ex=90))\n                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1437, in read_response\n    raise response\nredis.exceptions.ResponseError: REJECTED locklab_source_probe\n127.0.0.1 - - [03/Jan/2027 13:20:55] \"\e[35m\e[1mPOST /withdraw/leaking/10 HTTP/1.1\e[0m\" 500 -\n"
                 state:
-                  clock: {start: 1798831197.6379113, length: 0.19339203834533691}
+                  clock: {start: 1798982455.1163568, length: 0.3217194080352783}
+                  changes: []
+                  calls: []
+                  violation: null
+                  keys: []
+                  key_changes: *25
+                  expired_keys: []
+                  ports: *22
+                  delay_queues: []
+                  has_unread_keys: false
+                lock_watch:
+                  conditions: *70
+                  states: [[[Absent], [{Expiring: 89992}]], [[{Expiring: 89990}], [{Expiring: 89990}]], [[{Expiring: 89960}], [{Expiring: 89959}]], [[{Expiring: 89890}], [{Expiring: 89885}]], [[{Expiring: 89877}], [Absent]]]
+            has_references: false
+          - trial: {plan: *51, conditions: &72 {keys: [[0, !bytes 'wallet:lock']], expiring: [], is_real_time: false, denial: {key: 0, failure: Disconnect}}, is_replay: false}
+            run:
+              Ok:
+                plan: *51
+                fault: null
+                steps:
+                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 46cec8024d7846238c3\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "46cec8024d7846238c3df090159f0e54", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *6
+                - *7
+                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 57b12e513bdb4238939\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "57b12e513bdb4238939bb33c24fe78b6", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 46cec8024d7846238c3\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "46cec8024d7846238c3df090159f0e54"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                events: *67
+                trace: *68
+                reached: 1
+                exchanges: *71
+                endings: *43
+                logs:
+                  B: "[2027-01-03 13:20:55,534] ERROR in app: Exception on /withdraw/leaking/10 [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/checkers/fixtures/apps/locks/wallet.py\", line 69, in withdraw\n    if not acquire():\n           ^^^^^^^^^\n  File \"/locklab/checkers/fixtures/apps/locks/wallet.py\", line 31, in acquire\n    return bool(store.set(key, flask.g.token, nx=True, ex=90))\n                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 132, in call_with_retry\n    raise error\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1407, in read_response\n    response = self._parser.read_response(\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/resp3.py\", line 40, in read_response\n    result = self._read_response(\n             ^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/resp3.py\", line 65, in _read_response\n    raw = self._buffer.readline(timeout=timeout)\n          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/socket.py\", line 117, in readline\n    self._read_from_socket(timeout=timeout)\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/socket.py\", line 67, in _read_from_socket\n    raise ConnectionError(SERVER_CLOSED_CONNECTION_ERROR)\nredis.exceptions.ConnectionError: Connection closed by server.\n127.0.0.1 - - [03/Jan/2027 13:20:55] \"\e[35m\e[1mPOST /withdraw/leaking/10 HTTP/1.1\e[0m\" 500 -\n"
+                state:
+                  clock: {start: 1798982455.4817286, length: 0.258716344833374}
                   changes: []
                   calls: []
                   violation: null
@@ -521,117 +566,84 @@ Checked:
                   has_unread_keys: false
                 lock_watch:
                   conditions: *72
-                  states: [[[Absent], [{Expiring: 89999}]], *73, [[{Expiring: 89984}], [{Expiring: 89984}]], [[{Expiring: 89968}], [{Expiring: 89967}]], [[{Expiring: 89966}], [Absent]]]
+                  states: [[[Absent], [{Expiring: 90000}]], [[{Expiring: 89999}], [{Expiring: 89998}]], [[{Expiring: 89956}], [{Expiring: 89956}]], [[{Expiring: 89921}], [{Expiring: 89917}]], [[{Expiring: 89910}], [Absent]]]
             has_references: false
-          - trial: {plan: *51, conditions: &75 {keys: [[0, !bytes 'wallet:lock']], expiring: [], is_real_time: false, denial: {key: 0, failure: Disconnect}}, is_replay: false}
-            run:
-              Ok:
-                plan: *51
-                fault: null
-                steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 05ae875954a044299a3\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "05ae875954a044299a3d23ec01a27f5b", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *6
-                - *7
-                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 75e12508cf864cc593e\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "75e12508cf864cc593eb5760575b536d", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: LoseReply, has_written: false, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 05ae875954a044299a3\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "05ae875954a044299a3d23ec01a27f5b"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                events: *69
-                trace: *70
-                reached: 1
-                exchanges: *74
-                endings: *43
-                logs:
-                  B: "[2027-01-01 19:19:57,860] ERROR in app: Exception on /withdraw/leaking/10 [POST]\nTraceback (most recent call last):\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 1511, in wsgi_app\n    response = self.full_dispatch_request()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 919, in full_dispatch_request\n    rv = self.handle_user_exception(e)\n         ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 917, in full_dispatch_request\n    rv = self.dispatch_request()\n         ^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/flask/app.py\", line 902, in dispatch_request\n    return self.ensure_sync(self.view_functions[rule.endpoint])(**view_args)  # type: ignore[no-any-return]\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/wallet.py\", line 69, in withdraw\n    if not acquire():\n           ^^^^^^^^^\n  File \"/locklab/tests/fixtures/apps/locks/wallet.py\", line 31, in acquire\n    return bool(store.set(key, flask.g.token, nx=True, ex=90))\n                ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/utils.py\", line 523, in wrapper\n    return func(*args, **kwargs)\n           ^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/commands/core.py\", line 4457, in set\n    return self.execute_command(\"SET\", *pieces, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 867, in execute_command\n    return self._execute_command(*args, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 889, in _execute_command\n    result = conn.retry.call_with_retry(\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 132, in call_with_retry\n    raise error\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/retry.py\", line 120, in call_with_retry\n    return do()\n           ^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 890, in <lambda>\n    lambda: self._send_command_parse_response(\n            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 819, in _send_command_parse_response\n    return self.parse_response(conn, command_name, **options)\n           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/client.py\", line 935, in parse_response\n    response = connection.read_response()\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/connection.py\", line 1407, in read_response\n    response = self._parser.read_response(\n               ^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 238, in read_response\n    self.read_from_socket(timeout=timeout)\n  File \"/locklab/.venv/lib/python3.11/site-packages/redis/_parsers/hiredis.py\", line 194, in read_from_socket\n    raise ConnectionError(SERVER_CLOSED_CONNECTION_ERROR)\nredis.exceptions.ConnectionError: Connection closed by server.\n127.0.0.1 - - [01/Jan/2027 19:19:57] \"\e[35m\e[1mPOST /withdraw/leaking/10 HTTP/1.1\e[0m\" 500 -\n"
-                state:
-                  clock: {start: 1798831197.8396971, length: 0.17888808250427246}
-                  changes: []
-                  calls: []
-                  violation: null
-                  keys: []
-                  key_changes: *25
-                  expired_keys: []
-                  ports: *22
-                  delay_queues: []
-                  has_unread_keys: false
-                lock_watch:
-                  conditions: *75
-                  states: [[[Absent], [{Expiring: 90000}]], *73, *76, [[{Expiring: 89979}], [{Expiring: 89978}]], [[{Expiring: 89977}], [Absent]]]
-            has_references: false
-        sources: &91 {"0": {was_tried: true, traces: [[*9, &139 [{file: wallet.py, line: 31, function: acquire, is_package: false}, {file: wallet.py, line: 69, function: withdraw, is_package: false}]]], naming_table: []}}
+        sources: &88 {"0": {was_tried: true, traces: [[*9, &132 [{file: wallet.py, line: 31, function: acquire, is_package: false}, {file: wallet.py, line: 69, function: withdraw, is_package: false}]]], naming_table: []}}
         failure: null
-  - operations: &87 [['POST /withdraw/leaking/* [variant 63ed5]', 'POST /withdraw/leaking/* [variant 63ed5]'], false]
+  - operations: &84 [['POST /withdraw/leaking/* [variant 63ed5]', 'POST /withdraw/leaking/* [variant 63ed5]'], false]
     progress: {coverage: {run: [1, 0], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
     evidence:
-      serial: &88
+      serial: &85
       - plan: *31
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 8d59a3b464ee42de9b8\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "8d59a3b464ee42de9b805b31927fc7b7", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 73efb3585e67431087c\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "73efb3585e67431087c537cd24a8ffb2", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *44
-        - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock c1d323d6f8c542e188e\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'c1d323d6f8c542e188e05d19c7c5b2ac', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-        events: &84 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Ended: B}]
-        trace: &85 [*26, *27, [*77, 2]]
+        - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 52ffc91bfc3f4fb7bf3\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "52ffc91bfc3f4fb7bf3b1ef620172c89", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+        events: &81 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Ended: B}]
+        trace: &82 [*26, *27, [*73, 2]]
         reached: 0
-        exchanges: &86 [&92 {slot: A, request: POST /withdraw/leaking/5000, status: 400, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'too much'}, &129 {slot: B, request: POST /withdraw/leaking/5000, status: 423, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'busy'}]
-        endings: &83 {A: *78, B: *78}
+        exchanges: &83 [*74, &124 {slot: B, request: POST /withdraw/leaking/5000, status: 423, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'busy'}]
+        endings: &80 {A: *75, B: *75}
         logs: {}
         state:
-          clock: {start: 1798831194.7926393, length: 0.09911036491394043}
+          clock: {start: 1798982449.9872491, length: 0.1106717586517334}
           changes: []
           calls: []
           violation: null
           keys: []
-          key_changes: [{key: [0, !bytes 'wallet:lock'], old: null, new: "8d59a3b464ee42de9b805b31927fc7b7", has_ttl: true}]
+          key_changes: [{key: [0, !bytes 'wallet:lock'], old: null, new: "73efb3585e67431087c537cd24a8ffb2", has_ttl: true}]
           expired_keys: []
           ports: *22
           delay_queues: []
           has_unread_keys: false
-      - plan: *79
+      - plan: *76
         fault: null
         steps:
-        - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock bd111eb3de924502ba1\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'bd111eb3de924502ba1e673f99172175', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - &94 {slot: B, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "90"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 605e9e5d9177499bacf\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "605e9e5d9177499bacf3d9fc5cf1847a", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-        events: &125 [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Ended: A}]
-        trace: &126 [*80, *81, [*82, 2]]
+        - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock a4030d3755b94820b8d\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'a4030d3755b94820b8d4753e1769e3ee', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - &90 {slot: B, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "90"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 62b60493fb274f57b3f\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "62b60493fb274f57b3ff498878c65371", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+        events: &120 [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Ended: A}]
+        trace: &121 [*77, *78, [*79, 2]]
         reached: 0
-        exchanges: [&122 {slot: B, request: POST /withdraw/leaking/5000, status: 400, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'too much'}, &101 {slot: A, request: POST /withdraw/leaking/5000, status: 423, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'busy'}]
-        endings: *83
+        exchanges: [&117 {slot: B, request: POST /withdraw/leaking/5000, status: 400, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'too much'}, &97 {slot: A, request: POST /withdraw/leaking/5000, status: 423, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'busy'}]
+        endings: *80
         logs: {}
         state:
-          clock: {start: 1798831194.916616, length: 0.05384254455566406}
+          clock: {start: 1798982450.1410785, length: 0.06492161750793457}
           changes: []
           calls: []
           violation: null
           keys: []
-          key_changes: [{key: [0, !bytes 'wallet:lock'], old: null, new: bd111eb3de924502ba1e673f99172175, has_ttl: true}]
+          key_changes: [{key: [0, !bytes 'wallet:lock'], old: null, new: a4030d3755b94820b8d4753e1769e3ee, has_ttl: true}]
           expired_keys: []
           ports: *22
           delay_queues: []
           has_unread_keys: false
       order_varies: false
       entries:
-      - &89
+      - &86
         Reference:
           plan: *31
           fault: null
           steps:
-          - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 75b13ed2452345ecbc6\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "75b13ed2452345ecbc65993ddaa0c27f", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 181f3f4e8ea94267999\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "181f3f4e8ea94267999c152fbb025627", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
           - *44
-          - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 5828d5891c024836b24\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "5828d5891c024836b246b7c59d60d30c", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-          events: *84
-          trace: *85
+          - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock c40502ab27c741a3879\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'c40502ab27c741a3879607e2fb677049', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+          events: *81
+          trace: *82
           reached: 0
-          exchanges: *86
-          endings: *83
+          exchanges: *83
+          endings: *80
           logs: {}
           state:
-            clock: {start: 1798831195.3006606, length: 0.12436151504516602}
+            clock: {start: 1798982450.367791, length: 0.06502294540405273}
             changes: []
             calls: []
             violation: null
             keys: []
-            key_changes: [{key: [0, !bytes 'wallet:lock'], old: null, new: "75b13ed2452345ecbc65993ddaa0c27f", has_ttl: true}]
+            key_changes: [{key: [0, !bytes 'wallet:lock'], old: null, new: "181f3f4e8ea94267999c152fbb025627", has_ttl: true}]
             expired_keys: []
             ports: *22
             delay_queues: []
@@ -641,22 +653,22 @@ Checked:
             plan: *38
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 9533bbcfc9b84d46951\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "9533bbcfc9b84d4695124fdcf7c8c547", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 757f2b8bedee48d68dd\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "757f2b8bedee48d68ddbbc150875d7b6", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *44
-            - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 5c5a2c6c82ee4e96bb0\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "5c5a2c6c82ee4e96bb06de45e45e7103", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock da70ff0073e5444d87f\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'da70ff0073e5444d87f66d8c8c889441', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
             events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Ended: B}, {Answered: 1}, {Ended: A}]
             trace: [*26, *45, *46]
             reached: 1
-            exchanges: *86
-            endings: *83
+            exchanges: *83
+            endings: *80
             logs: {}
             state:
-              clock: {start: 1798831195.0460432, length: 0.1486968994140625}
+              clock: {start: 1798982450.252857, length: 0.0801839828491211}
               changes: []
               calls: []
               violation: null
               keys: []
-              key_changes: [{key: [0, !bytes 'wallet:lock'], old: null, new: "9533bbcfc9b84d4695124fdcf7c8c547", has_ttl: true}]
+              key_changes: [{key: [0, !bytes 'wallet:lock'], old: null, new: "757f2b8bedee48d68ddbbc150875d7b6", has_ttl: true}]
               expired_keys: []
               ports: *22
               delay_queues: []
@@ -668,12 +680,12 @@ Checked:
           count: 1
     follow_ups: []
     locks:
-    - operations: *87
+    - operations: *84
       baseline:
-        serial: *88
+        serial: *85
         order_varies: false
         entries:
-        - *89
+        - *86
       evidence:
         study:
           holder: A
@@ -681,107 +693,107 @@ Checked:
           are_known: false
           is_leak_only: true
           runs:
-          - trial: *90
+          - trial: *87
             run:
               Ok:
                 plan: *31
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 7ade180aad87414081e\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "7ade180aad87414081e6235e0bdd988a", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 420af42e73c94f41b46\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "420af42e73c94f41b46c8dd0893aabfb", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *44
-                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 5d6c643fdfe947da854\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "5d6c643fdfe947da854fe8c6af34ce23", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-                events: *84
-                trace: *85
+                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 8262b579715b40e9b51\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "8262b579715b40e9b51d0a4ad9baef63", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                events: *81
+                trace: *82
                 reached: 0
-                exchanges: *86
-                endings: *83
+                exchanges: *83
+                endings: *80
                 logs: {}
                 state:
-                  clock: {start: 1798831197.22568, length: 0.020191669464111328}
+                  clock: {start: 1798982453.1166935, length: 0.10002660751342773}
                   changes: []
                   calls: []
                   violation: null
                   keys: []
-                  key_changes: [{key: [0, !bytes 'wallet:lock'], old: null, new: "7ade180aad87414081e6235e0bdd988a", has_ttl: true}]
+                  key_changes: [{key: [0, !bytes 'wallet:lock'], old: null, new: "420af42e73c94f41b46c8dd0893aabfb", has_ttl: true}]
                   expired_keys: []
                   ports: *22
                   delay_queues: []
                   has_unread_keys: false
-                lock_watch: {conditions: *37, states: [[[Absent], [{Expiring: 90000}]], *67, [[{Expiring: 89987}], [{Expiring: 89986}]]]}
+                lock_watch: {conditions: *37, states: [[[Absent], [{Expiring: 89994}]], [[{Expiring: 89978}], [{Expiring: 89974}]], [[{Expiring: 89942}], [{Expiring: 89934}]]]}
             has_references: false
-        sources: *91
+        sources: *88
         failure: null
-  - operations: &104 [['POST /withdraw/leaking/* [variant 63ed5]', 'POST /withdraw/leaking/* [variant a0fc5]'], false]
-    progress: &118 {coverage: {run: [1, 0], missed: [0, 0], pending: [3, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+  - operations: &100 [['POST /withdraw/leaking/* [variant 63ed5]', 'POST /withdraw/leaking/* [variant a0fc5]'], false]
+    progress: &113 {coverage: {run: [1, 0], missed: [0, 0], pending: [3, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
     evidence:
-      serial: &105
+      serial: &101
       - plan: *31
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock bb4eac153e624519ac0\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'bb4eac153e624519ac0a2a6496478eb9', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 7e5cbf5209eb48aeabd\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "7e5cbf5209eb48aeabde7428a632dfaf", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *44
-        - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 73feb900d9114140b0e\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "73feb900d9114140b0edb36a80f899ce", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-        events: *84
-        trace: *85
+        - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 23270b5ed9484304bea\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "23270b5ed9484304bea7828c55290aa0", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+        events: *81
+        trace: *82
         reached: 0
-        exchanges: [*92, *93]
-        endings: *83
+        exchanges: [*74, *89]
+        endings: *80
         logs: {}
         state:
-          clock: {start: 1798831195.8250122, length: 0.07796573638916016}
+          clock: {start: 1798982450.6881886, length: 0.061692237854003906}
           changes: []
           calls: []
           violation: null
           keys: []
-          key_changes: [{key: [0, !bytes 'wallet:lock'], old: null, new: bb4eac153e624519ac0a2a6496478eb9, has_ttl: true}]
+          key_changes: [{key: [0, !bytes 'wallet:lock'], old: null, new: "7e5cbf5209eb48aeabde7428a632dfaf", has_ttl: true}]
           expired_keys: []
           ports: *22
           delay_queues: []
           has_unread_keys: false
-      - plan: *79
+      - plan: *76
         fault: null
         steps:
-        - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock eb038982e35b46968c6\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'eb038982e35b46968c62b56012080951', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock c4bf200674c94669b50\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'c4bf200674c94669b50311ed1dc6cf33', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - *90
+        - &95 {slot: B, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "80"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock c4bf200674c94669b50\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'c4bf200674c94669b50311ed1dc6cf33'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock f83ad98fd52448c1927\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'f83ad98fd52448c192702057ac3e4973', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - &103 {slot: A, statement: *3, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "80"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &104 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Ended: A}]
+        trace: &105
+        - *77
+        - *78
+        - *91
+        - *92
+        - *93
         - *94
-        - &99 {slot: B, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "80"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock eb038982e35b46968c6\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'eb038982e35b46968c62b56012080951'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 382507ecb3384f48aff\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "382507ecb3384f48aff9056d75f1f51c", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - &107 {slot: A, statement: *3, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "80"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &108 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Ended: A}]
-        trace: &109
-        - *80
-        - *81
-        - *95
-        - *96
-        - *97
-        - *98
         reached: 0
-        exchanges: &110 [*19, *92]
-        endings: &102 {A: *78, B: *14}
+        exchanges: &106 [*19, *74]
+        endings: &98 {A: *75, B: *14}
         logs: {}
         state:
-          clock: {start: 1798831195.6845603, length: 0.09427452087402344}
+          clock: {start: 1798982450.5734384, length: 0.07994675636291504}
           changes: []
           calls: []
           violation: null
           keys: []
-          key_changes: [&100 {key: [0, !bytes 'balance'], old: "90", new: "80", has_ttl: false}, {key: [0, !bytes 'wallet:lock'], old: null, new: "382507ecb3384f48aff9056d75f1f51c", has_ttl: true}]
+          key_changes: [&96 {key: [0, !bytes 'balance'], old: "90", new: "80", has_ttl: false}, {key: [0, !bytes 'wallet:lock'], old: null, new: f83ad98fd52448c192702057ac3e4973, has_ttl: true}]
           expired_keys: []
           ports: *22
           delay_queues: []
           has_unread_keys: false
       order_varies: false
       entries:
-      - &106
+      - &102
         Reference:
           plan: {order: [B], pauses: [], swaps_workers: false}
           fault: null
           steps:
-          - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock e88e6b501d4a47d08d8\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'e88e6b501d4a47d08d8ff1c64e454e11', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-          - *94
-          - *99
-          - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock e88e6b501d4a47d08d8\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'e88e6b501d4a47d08d8ff1c64e454e11'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 6368ba71ab18407cb89\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "6368ba71ab18407cb891cd97bbcb897a", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - *90
+          - *95
+          - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 6368ba71ab18407cb89\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "6368ba71ab18407cb891cd97bbcb897a"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
           events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}]
           trace: [[{id: *15, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *16, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *17, position: 0, pauses_before: 0, is_uncontended: true}, 2], [{id: *18, position: 0, pauses_before: 0, is_uncontended: true}, 3]]
           reached: 0
@@ -789,44 +801,44 @@ Checked:
           endings: {B: *14}
           logs: {}
           state:
-            clock: {start: 1798831196.1514125, length: 0.04649615287780762}
+            clock: {start: 1798982450.8527002, length: 0.042571306228637695}
             changes: []
             calls: []
             violation: null
             keys: []
-            key_changes: &103 [*100]
+            key_changes: &99 [*96]
             expired_keys: []
             ports: *22
             delay_queues: []
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &112 {order: [B, A], pauses: [*17], swaps_workers: false}
+            plan: &107 {order: [B, A], pauses: [*17], swaps_workers: false}
             fault: null
             steps:
-            - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock e4dfaa4bdc7a49d5879\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'e4dfaa4bdc7a49d587968ea1dea306f9', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - *94
-            - *99
-            - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock bc14fb5615064248893\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'bc14fb561506424889312d0554405aac', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock e4dfaa4bdc7a49d5879\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'e4dfaa4bdc7a49d587968ea1dea306f9'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 2d91ca0e62014d62a8c\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "2d91ca0e62014d62a8c32a9dc552e13d", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - *90
+            - *95
+            - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 110e08fae1314f219d8\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "110e08fae1314f219d84f32a244ba2c3", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 2d91ca0e62014d62a8c\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "2d91ca0e62014d62a8c32a9dc552e13d"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Ended: A}, {Answered: 2}, {Answered: 4}, {Ended: B}]
             trace:
-            - *80
-            - *81
-            - &114 [{id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - &115 [{id: *17, position: 0, pauses_before: 1, is_uncontended: true}, 2]
-            - [&116 {id: *18, position: 0, pauses_before: 1, is_uncontended: true}, 4]
+            - *77
+            - *78
+            - &109 [{id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - &110 [{id: *17, position: 0, pauses_before: 1, is_uncontended: true}, 2]
+            - [&111 {id: *18, position: 0, pauses_before: 1, is_uncontended: true}, 4]
             reached: 1
-            exchanges: [*19, *101]
-            endings: *102
+            exchanges: [*19, *97]
+            endings: *98
             logs: {}
             state:
-              clock: {start: 1798831195.941224, length: 0.12920498847961426}
+              clock: {start: 1798982450.769199, length: 0.04544425010681152}
               changes: []
               calls: []
               violation: null
               keys: []
-              key_changes: *103
+              key_changes: *99
               expired_keys: []
               ports: *22
               delay_queues: []
@@ -838,35 +850,35 @@ Checked:
           count: 1
     follow_ups: []
     locks:
-    - operations: *104
+    - operations: *100
       baseline:
-        serial: *105
+        serial: *101
         order_varies: false
         entries:
-        - *106
+        - *102
         - Reference:
-            plan: *79
+            plan: *76
             fault: null
             steps:
-            - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock a10e6267f1eb48d1b75\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'a10e6267f1eb48d1b75dda79acc872f8', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - *94
-            - *99
-            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock a10e6267f1eb48d1b75\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'a10e6267f1eb48d1b75dda79acc872f8'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock c39e6779f0414106864\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'c39e6779f04141068640e36aacc15d64', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - *107
-            events: *108
-            trace: *109
+            - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock baf93dda004b4261a26\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'baf93dda004b4261a26812a498aa0fbf', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - *90
+            - *95
+            - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock baf93dda004b4261a26\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'baf93dda004b4261a26812a498aa0fbf'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 10877196034140e5b98\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "10877196034140e5b986782fdb19159c", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - *103
+            events: *104
+            trace: *105
             reached: 0
-            exchanges: *110
-            endings: *102
+            exchanges: *106
+            endings: *98
             logs: {}
             state:
-              clock: {start: 1798831197.4234042, length: 0.024098873138427734}
+              clock: {start: 1798982454.2173576, length: 0.12098503112792969}
               changes: []
               calls: []
               violation: null
               keys: []
-              key_changes: [*100, {key: [0, !bytes 'wallet:lock'], old: null, new: c39e6779f04141068640e36aacc15d64, has_ttl: true}]
+              key_changes: [*96, {key: [0, !bytes 'wallet:lock'], old: null, new: "10877196034140e5b986782fdb19159c", has_ttl: true}]
               expired_keys: []
               ports: *22
               delay_queues: []
@@ -877,159 +889,159 @@ Checked:
           keys: [[0, !bytes 'wallet:lock']]
           are_known: true
           runs:
-          - trial: {plan: *79, conditions: *37, is_replay: false}
+          - trial: {plan: *76, conditions: *37, is_replay: false}
             run:
               Ok:
-                plan: *79
+                plan: *76
                 fault: null
                 steps:
-                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 1fa56e0678e4416b9bd\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "1fa56e0678e4416b9bd80af8e1ccc2db", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *94
-                - *99
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 1fa56e0678e4416b9bd\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "1fa56e0678e4416b9bd80af8e1ccc2db"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 76c8e596a3384dc88bb\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "76c8e596a3384dc88bb8858bfdacd6b6", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *107
-                events: *108
-                trace: *109
+                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 86e604e70eb340c5b2f\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "86e604e70eb340c5b2f900c73899b2e6", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *90
+                - *95
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 86e604e70eb340c5b2f\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "86e604e70eb340c5b2f900c73899b2e6"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock eacdd1d63578428fb2c\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'eacdd1d63578428fb2ca245603d61f5b', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *103
+                events: *104
+                trace: *105
                 reached: 0
-                exchanges: *110
-                endings: *102
+                exchanges: *106
+                endings: *98
                 logs: {}
                 state:
-                  clock: {start: 1798831197.3443258, length: 0.025188446044921875}
+                  clock: {start: 1798982453.8328254, length: 0.1748037338256836}
                   changes: []
                   calls: []
                   violation: null
                   keys: []
-                  key_changes: [*100, {key: [0, !bytes 'wallet:lock'], old: null, new: "76c8e596a3384dc88bb8858bfdacd6b6", has_ttl: true}]
+                  key_changes: [*96, {key: [0, !bytes 'wallet:lock'], old: null, new: eacdd1d63578428fb2ca245603d61f5b, has_ttl: true}]
                   expired_keys: []
                   ports: *22
                   delay_queues: []
                   has_unread_keys: false
                 lock_watch:
                   conditions: *37
-                  states: [[[Absent], [{Expiring: 89999}]], *61, [[{Expiring: 89996}], [{Expiring: 89995}]], [[{Expiring: 89994}], [Absent]], [[Absent], [{Expiring: 89999}]], *111]
+                  states: [[[Absent], [{Expiring: 89984}]], [[{Expiring: 89972}], [{Expiring: 89970}]], [[{Expiring: 89960}], [{Expiring: 89944}]], [[{Expiring: 89932}], [Absent]], [[Absent], [{Expiring: 89993}]], [[{Expiring: 89990}], [{Expiring: 89986}]]]
             has_references: false
-          - trial: {plan: *112, conditions: *48, is_replay: false}
+          - trial: {plan: *107, conditions: *48, is_replay: false}
             run:
               Ok:
-                plan: *112
+                plan: *107
                 fault: null
                 steps:
-                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 8f96911dcba747b989d\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "8f96911dcba747b989d803c17674e5c2", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *94
-                - *99
-                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock cecee9f6fe8f4e359f4\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'cecee9f6fe8f4e359f4729bb0b8b8830', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - *113
-                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 8f96911dcba747b989d\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "8f96911dcba747b989d803c17674e5c2"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 7d666988aeef49ca938\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "7d666988aeef49ca9386cf68d0c04786", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *90
+                - *95
+                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock d57653ce10a8402c84e\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'd57653ce10a8402c84ecb19b398a54c9', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - *108
+                - {slot: B, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 7d666988aeef49ca938\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "7d666988aeef49ca9386cf68d0c04786"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {LockExpired: B}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 2}, {Answered: 5}, {Ended: B}]
                 trace:
-                - *80
-                - *81
-                - *114
+                - *77
+                - *78
+                - *109
                 - [{id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-                - *115
-                - [*116, 5]
+                - *110
+                - [*111, 5]
                 reached: 1
-                exchanges: *110
-                endings: *102
+                exchanges: *106
+                endings: *98
                 logs: {}
                 state:
-                  clock: {start: 1798831197.374715, length: 0.03745889663696289}
+                  clock: {start: 1798982454.0491161, length: 0.13925766944885254}
                   changes: []
                   calls: []
                   violation: null
                   keys: []
-                  key_changes: [*100, {key: [0, !bytes 'wallet:lock'], old: null, new: cecee9f6fe8f4e359f4729bb0b8b8830, has_ttl: true}]
+                  key_changes: [*96, {key: [0, !bytes 'wallet:lock'], old: null, new: d57653ce10a8402c84ecb19b398a54c9, has_ttl: true}]
                   expired_keys: []
                   ports: *22
                   delay_queues: []
                   has_unread_keys: false
                 lock_watch:
                   conditions: *48
-                  states: [[[Absent], [{Expiring: 90000}]], *73, [[Absent], [{Expiring: 89999}]], [[{Expiring: 89998}], [{Expiring: 89995}]], [[{Expiring: 89983}], [{Expiring: 89982}]], [[{Expiring: 89981}], [{Expiring: 89980}]]]
+                  states: [[[Absent], [{Expiring: 89997}]], [[{Expiring: 89987}], [{Expiring: 89983}]], [[Absent], [{Expiring: 89988}]], [[{Expiring: 89974}], [{Expiring: 89964}]], [[{Expiring: 89956}], [{Expiring: 89944}]], [[{Expiring: 89943}], [{Expiring: 89942}]]]
             has_references: true
-        sources: *91
+        sources: *88
         failure: null
-  - operations: &130 [*117, false]
-    progress: *118
+  - operations: &125 [*112, false]
+    progress: *113
     background_tables: []
     evidence:
-      serial: &131
+      serial: &126
       - plan: *31
         fault: null
         steps:
-        - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 2cb8d5d3faaf4b59bc1\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "2cb8d5d3faaf4b59bc18d73d1be2fc23", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 042906954b124f459df\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "042906954b124f459dff781df2247b4d", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *6
         - *7
-        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 2cb8d5d3faaf4b59bc1\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "2cb8d5d3faaf4b59bc18d73d1be2fc23"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 258afae0773a4e67a93\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "258afae0773a4e67a939ab124fa37f58", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 042906954b124f459df\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "042906954b124f459dff781df2247b4d"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 3a393f3ab6434213aa3\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "3a393f3ab6434213aa3e69decf7f0387", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *32
-        events: &133 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Answered: 5}, {Ended: B}]
-        trace: &134
+        events: &128 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Answered: 5}, {Ended: B}]
+        trace: &129
         - *26
         - *27
         - *50
-        - *119
-        - *120
-        - *121
+        - *114
+        - *115
+        - *116
         reached: 0
-        exchanges: &135 [*13, *122]
+        exchanges: &130 [*13, *117]
         endings: *43
         logs: {}
         state:
-          clock: {start: 1798831196.4612253, length: 0.0897367000579834}
+          clock: {start: 1798982451.0971677, length: 0.07959914207458496}
           changes: []
           calls: []
           violation: null
           keys: []
-          key_changes: [*123, {key: [0, !bytes 'wallet:lock'], old: null, new: "258afae0773a4e67a939ab124fa37f58", has_ttl: true}]
+          key_changes: [*118, {key: [0, !bytes 'wallet:lock'], old: null, new: "3a393f3ab6434213aa3e69decf7f0387", has_ttl: true}]
           expired_keys: []
           ports: *22
           delay_queues: []
           has_unread_keys: false
-      - plan: *79
+      - plan: *76
         fault: null
         steps:
-        - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 4562effa16c24a8f833\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "4562effa16c24a8f83335235e51148aa", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-        - *124
-        - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock e19c6c3ec63343aeb46\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'e19c6c3ec63343aeb4697d031158f568', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-        events: *125
-        trace: *126
+        - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 719a9c589a5246bc864\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "719a9c589a5246bc864f9364b57b2b73", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - *119
+        - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 4652b6eeb7474fbbaae\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "4652b6eeb7474fbbaae2f1d030ec2522", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+        events: *120
+        trace: *121
         reached: 0
-        exchanges: [*122, {slot: A, request: POST /withdraw/leaking/10, status: 423, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'busy'}]
-        endings: *83
+        exchanges: [*117, {slot: A, request: POST /withdraw/leaking/10, status: 423, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'busy'}]
+        endings: *80
         logs: {}
         state:
-          clock: {start: 1798831196.3926218, length: 0.05320429801940918}
+          clock: {start: 1798982451.0105302, length: 0.06226611137390137}
           changes: []
           calls: []
           violation: null
           keys: []
-          key_changes: [{key: [0, !bytes 'wallet:lock'], old: null, new: "4562effa16c24a8f83335235e51148aa", has_ttl: true}]
+          key_changes: [{key: [0, !bytes 'wallet:lock'], old: null, new: "719a9c589a5246bc864f9364b57b2b73", has_ttl: true}]
           expired_keys: []
           ports: *22
           delay_queues: []
           has_unread_keys: false
       order_varies: false
       entries:
-      - &132
+      - &127
         Reference:
           plan: *2
           fault: null
           steps:
-          - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock d736ade0f3c7416e9d6\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'd736ade0f3c7416e9d62ecc210fec97f', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 9deddad27ee8449aac4\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "9deddad27ee8449aac4d0dfbcc779952", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
           - *6
           - *7
-          - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock d736ade0f3c7416e9d6\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'd736ade0f3c7416e9d62ecc210fec97f'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-          events: *127
+          - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 9deddad27ee8449aac4\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "9deddad27ee8449aac4d0dfbcc779952"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          events: *122
           trace: *23
           reached: 0
           exchanges: *24
-          endings: *128
+          endings: *123
           logs: {}
           state:
-            clock: {start: 1798831196.717129, length: 0.03396964073181152}
+            clock: {start: 1798982451.3364768, length: 0.05636191368103027}
             changes: []
             calls: []
             violation: null
@@ -1044,19 +1056,19 @@ Checked:
             plan: *51
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 3ccc024a950e46e9929\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "3ccc024a950e46e9929f34288e4270bc", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock b862571777f243a9990\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'b862571777f243a9990d45caef3aed81', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *6
             - *7
-            - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 6e1bbcd5839d44afa0d\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "6e1bbcd5839d44afa0def196a9019bf1", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 3ccc024a950e46e9929\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "3ccc024a950e46e9929f34288e4270bc"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            events: *69
-            trace: *70
+            - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 59a6269e7cd148c4b0d\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "59a6269e7cd148c4b0d18c6b3beb032f", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock b862571777f243a9990\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'b862571777f243a9990d45caef3aed81'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            events: *67
+            trace: *68
             reached: 1
-            exchanges: [*13, *129]
+            exchanges: [*13, *124]
             endings: *43
             logs: {}
             state:
-              clock: {start: 1798831196.6100993, length: 0.06322836875915527}
+              clock: {start: 1798982451.2194707, length: 0.08401322364807129}
               changes: []
               calls: []
               violation: null
@@ -1073,35 +1085,35 @@ Checked:
           count: 1
     follow_ups: []
     locks:
-    - operations: *130
+    - operations: *125
       baseline:
-        serial: *131
+        serial: *126
         order_varies: false
         entries:
-        - *132
+        - *127
         - Reference:
             plan: *31
             fault: null
             steps:
-            - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock 5b3fa19262cf41249ee\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "5b3fa19262cf41249ee75e3aadf37dfe", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock a3387e0f3121493f8c7\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'a3387e0f3121493f8c76d72f05c1fe70', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *6
             - *7
-            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock 5b3fa19262cf41249ee\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes "5b3fa19262cf41249ee75e3aadf37dfe"], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 599fca8611f343148b7\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "599fca8611f343148b7fce51986e8569", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock a3387e0f3121493f8c7\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'a3387e0f3121493f8c76d72f05c1fe70'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 7a5bde43714441838a6\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "7a5bde43714441838a66e7e749507c1c", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - *32
-            events: *133
-            trace: *134
+            events: *128
+            trace: *129
             reached: 0
-            exchanges: *135
+            exchanges: *130
             endings: *43
             logs: {}
             state:
-              clock: {start: 1798831197.5473344, length: 0.017276763916015625}
+              clock: {start: 1798982454.7327304, length: 0.0798187255859375}
               changes: []
               calls: []
               violation: null
               keys: []
-              key_changes: [*123, {key: [0, !bytes 'wallet:lock'], old: null, new: "599fca8611f343148b7fce51986e8569", has_ttl: true}]
+              key_changes: [*118, {key: [0, !bytes 'wallet:lock'], old: null, new: "7a5bde43714441838a66e7e749507c1c", has_ttl: true}]
               expired_keys: []
               ports: *22
               delay_queues: []
@@ -1112,79 +1124,79 @@ Checked:
           keys: [[0, !bytes 'wallet:lock']]
           are_known: true
           runs:
-          - trial: *90
+          - trial: *87
             run:
               Ok:
                 plan: *31
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock a2420bc22f6c4d26907\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'a2420bc22f6c4d269079b80c3e7234e0', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock e1acc72423d044e183c\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'e1acc72423d044e183cd6cc423efc8b4', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *6
                 - *7
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock a2420bc22f6c4d26907\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'a2420bc22f6c4d269079b80c3e7234e0'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock d1fd7a92f8494a2c8bf\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'd1fd7a92f8494a2c8bf2f7ccbcd6a090', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock e1acc72423d044e183c\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'e1acc72423d044e183cd6cc423efc8b4'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock d7116c1caeeb442088a\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'd7116c1caeeb442088a20dfdd1cc7620', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *32
-                events: *133
-                trace: *134
+                events: *128
+                trace: *129
                 reached: 0
-                exchanges: *135
+                exchanges: *130
                 endings: *43
                 logs: {}
                 state:
-                  clock: {start: 1798831197.4730184, length: 0.02658843994140625}
+                  clock: {start: 1798982454.4404821, length: 0.10609292984008789}
                   changes: []
                   calls: []
                   violation: null
                   keys: []
-                  key_changes: [*123, {key: [0, !bytes 'wallet:lock'], old: null, new: d1fd7a92f8494a2c8bf2f7ccbcd6a090, has_ttl: true}]
+                  key_changes: [*118, {key: [0, !bytes 'wallet:lock'], old: null, new: d7116c1caeeb442088a20dfdd1cc7620, has_ttl: true}]
                   expired_keys: []
                   ports: *22
                   delay_queues: []
                   has_unread_keys: false
                 lock_watch:
                   conditions: *37
-                  states: [[[Absent], [{Expiring: 90000}]], *136, *111, [[{Expiring: 89994}], [Absent]], [[Absent], [{Expiring: 89999}]], *137]
+                  states: [[[Absent], [{Expiring: 89997}]], [[{Expiring: 89985}], [{Expiring: 89984}]], [[{Expiring: 89983}], [{Expiring: 89974}]], [[{Expiring: 89971}], [Absent]], [[Absent], [{Expiring: 89994}]], [[{Expiring: 89986}], [{Expiring: 89975}]]]
             has_references: false
-          - trial: *138
+          - trial: *131
             run:
               Ok:
                 plan: *51
                 fault: null
                 steps:
-                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock e8b563c41afb4357a8f\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'e8b563c41afb4357a8f88b00c37a3d05', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: SET, text: "SET wallet:lock b0f7261e65184988965\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes 'b0f7261e65184988965567727bef77bc', [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *6
                 - *7
-                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 5caeb8758efe46b4b1d\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "5caeb8758efe46b4b1d3766d448c80c7", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+                - {slot: B, statement: {Redis: {name: SET, text: "SET wallet:lock 1ae2830cb734456d8ae\u2026 NX EX 90", arguments: [!bytes 'wallet:lock', !bytes "1ae2830cb734456d8ae638bccab836c6", [78, 88], [69, 88], [57, 48]], keys: [[SET, !bytes 'wallet:lock']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
                 - *53
-                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock e8b563c41afb4357a8f\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'e8b563c41afb4357a8f88b00c37a3d05'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
+                - {slot: A, statement: {Redis: {name: EVAL, text: "EVAL return redis.call('\u2026 1 wallet:lock b0f7261e65184988965\u2026", arguments: [!bytes 'return redis.call(''get'', KEYS[1]) == ARGV[1] and redis.call(''del'', KEYS[1])', [49], !bytes 'wallet:lock', !bytes 'b0f7261e65184988965567727bef77bc'], keys: [[EVAL, !bytes 'wallet:lock']], script_hash: "589a13f68148d505b411b935b9defdb1339bd522", parts: ["7d496ce286ce96cd"]}}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: nil}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: false, overlaps_job: false, follows_response: false}
                 events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {LockExpired: A}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 2}, {Answered: 5}, {Ended: A}]
                 trace:
                 - *26
                 - *27
                 - *55
-                - *63
+                - *62
                 - *59
                 - [*47, 5]
                 reached: 1
-                exchanges: *135
+                exchanges: *130
                 endings: *43
                 logs: {}
                 state:
-                  clock: {start: 1798831197.5097418, length: 0.028781652450561523}
+                  clock: {start: 1798982454.5718994, length: 0.11927175521850586}
                   changes: []
                   calls: []
                   violation: null
                   keys: []
-                  key_changes: [*123, {key: [0, !bytes 'wallet:lock'], old: null, new: "5caeb8758efe46b4b1d3766d448c80c7", has_ttl: true}]
+                  key_changes: [*118, {key: [0, !bytes 'wallet:lock'], old: null, new: "1ae2830cb734456d8ae638bccab836c6", has_ttl: true}]
                   expired_keys: []
                   ports: *22
                   delay_queues: []
                   has_unread_keys: false
                 lock_watch:
                   conditions: *48
-                  states: [[[Absent], [{Expiring: 89999}]], *137, [[Absent], [{Expiring: 90000}]], *73, [[{Expiring: 89992}], [{Expiring: 89992}]], [[{Expiring: 89991}], [{Expiring: 89990}]]]
+                  states: [[[Absent], [{Expiring: 89992}]], [[{Expiring: 89989}], [{Expiring: 89983}]], [[Absent], [{Expiring: 89997}]], [[{Expiring: 89986}], [{Expiring: 89985}]], [[{Expiring: 89965}], [{Expiring: 89963}]], [[{Expiring: 89955}], [{Expiring: 89953}]]]
             has_references: true
-        sources: {"0": {was_tried: true, traces: [[*15, *139]], naming_table: []}}
+        sources: {"0": {was_tried: true, traces: [[*15, *132]], naming_table: []}}
         failure: null
   unchecked: []
   independent: []

@@ -24,3 +24,4 @@ mod status;
 mod sweep;
 mod sweep_plan;
 mod turns;
+mod unraced;

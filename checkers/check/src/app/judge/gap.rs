@@ -105,6 +105,10 @@ pub(crate) enum Gap {
     /// `200 {"ok": false}`. That response never occurred in a serial run. Check your application's
     /// log for a swallowed exception.
     UnexplainedRefusal,
+    /// Two recorded requests of one route change a common row, but no recorded state lets both run:
+    /// the second basket was filled only after the first was bought. Add `--lockstep`, or prepare
+    /// both requests before you send either.
+    UnracedPair,
 }
 
 /// Each gap, with what it concerns: statements, columns or keys.

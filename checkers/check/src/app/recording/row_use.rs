@@ -1,7 +1,7 @@
 //! Which tables and rows the recorded requests use.
 //!
 //! Two requests are a pair if one writes a table or a key that the other uses. Their rows only
-//! decide how early the pair runs.
+//! decide how early the pair runs, and whether it is a gap if it cannot run.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -24,6 +24,8 @@ use crate::{
 
 /// The most rows and statements of one request that count towards that order.
 const CELLS_MAX: usize = 500;
+/// Stands for Redis among the tables.
+const REDIS: &str = "redis";
 
 /// What a request has used of one table, or of Redis.
 #[derive(Clone, Default)]
@@ -105,13 +107,23 @@ impl RowUse {
         }
 
         if *kind == Kind::Redis {
-            let TableUse { read, written, .. } = self.tables.entry("redis".to_owned()).or_default();
+            let TableUse { read, written, .. } = self.tables.entry(REDIS.to_owned()).or_default();
             read.extend(&footprint.reads);
             read.extend(&footprint.writes);
             if step.has_effect() {
                 written.extend(&footprint.writes);
             }
         }
+    }
+
+    pub(super) fn changes_row_of(&self, other: &Self) -> bool {
+        self.tables.iter().any(|(table, one)| {
+            other.tables.get(table).is_some_and(|other| {
+                let [one, other] =
+                    [one, other].map(|it| if table == REDIS { &it.written } else { &it.rows });
+                overlap(Access::Set(one), Access::Set(other)) >= Overlap::Possible
+            })
+        })
     }
 
     /// Whether this request writes a table or a key that the other one may use.

@@ -121,6 +121,11 @@ pub(crate) struct Selected {
 }
 
 impl Selected {
+    /// Whether both have changed one row or Redis key in the recording.
+    pub(crate) fn changes_row_of(&self, other: &Self) -> bool {
+        self.row_use.changes_row_of(&other.row_use)
+    }
+
     /// Whether this value of `--only` selects it.
     pub(crate) fn matches(&self, wanted: &str) -> bool {
         wanted.trim_end_matches(REPEAT_SUFFIX) == self.name.trim_end_matches(REPEAT_SUFFIX)

@@ -20,10 +20,13 @@ use crate::{
             verdict::{Severity, Verdict},
         },
         report::short_names::{self, ShortNames},
-        results::recording_summary::{LeftOut, RecordingSummary},
+        results::recording_summary::{LeftOut, RecordingSummary, UnracedPair},
     },
     engine::{flags::shell_words, text::list},
 };
+
+const UNRACED: &str = "No recorded state is valid for both. If two users can send them at once, prepare \
+    both requests before you send either. For requests of one route, --lockstep does that";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, strum::Display)]
 #[serde(rename_all = "lowercase")]
@@ -144,6 +147,10 @@ impl Content {
             let requests =
                 Vec::from_iter(group.iter().map(|LeftOut { request, .. }| request.as_str()));
             lines.push(("Left out", format!("{}: {}", requests.join(", "), group[0].reason)));
+        }
+        if !recording.unraced_pairs.is_empty() {
+            let pairs = list(recording.unraced_pairs.iter().map(UnracedPair::name).collect());
+            lines.push(("Not raced", format!("{pairs}. {UNRACED}")));
         }
         let invalid = counted(recording.invalid_pairs as u64, "pair", "pairs");
         lines.extend((recording.invalid_pairs > 0).then(|| ("Not applicable", format!("{invalid} of different requests, in which one is refused in the state of the other"))));

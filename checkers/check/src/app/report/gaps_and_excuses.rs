@@ -39,7 +39,9 @@ pub(super) fn gaps_of_recording(recording: &RecordingSummary) -> Vec<Tally<Gap>>
     let requests =
         recording.left_out.iter().map(|left_out| left_out.request.clone()).collect::<BTreeSet<_>>();
     let expired = recording.expired.iter().map(|name| format!("{name} stopped working"));
+    let unraced = recording.unraced_gaps();
     let gaps = [
+        (Gap::UnracedPair, unraced.len(), unraced),
         (Gap::UnreliableBaseline, expired.len(), expired.collect()),
         (Gap::RequestLeftOut, requests.len(), requests),
         (Gap::PairLeftOut, recording.unreached_pairs, BTreeSet::new()),
@@ -75,6 +77,9 @@ fn describe(gap: Gap, count: usize, subjects: Vec<String>, pairs: &[&PairResult<
             "the check did not reach {}",
             counted(count as u64, "pair of different requests", "pairs of different requests")
         ),
+        Gap::UnracedPair => {
+            format!("{subjects} never raced, although both change the same data (add --lockstep)")
+        }
         Gap::BackgroundWork => {
             format!("work in the background writes {subjects}, which is not compared")
         }

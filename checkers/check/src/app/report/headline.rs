@@ -354,7 +354,9 @@ fn pass_line(
     let pairs: Vec<&PairResult<'_>> = check.pairs.iter().collect();
     let is_complete =
         check.recording.as_ref().is_none_or(|recording| {
-            recording.left_out.is_empty() && recording.unreached_pairs == 0
+            recording.left_out.is_empty()
+                && recording.unreached_pairs == 0
+                && recording.unraced_gaps().is_empty()
         }) && pairs.iter().flat_map(|pair| pair.missing_schedules()).all(|(_, count)| count == 0);
     let mut warnings: Vec<String> = findings
         .iter()

@@ -22,6 +22,8 @@ pub(crate) struct RecordingSummary {
     pub expired: BTreeSet<String>,
     /// The pairs of different requests in which one is refused in the state of the other.
     pub invalid_pairs: usize,
+    /// The pairs that may race, but are valid from no recorded state. They do not count as invalid.
+    pub unraced_pairs: Vec<UnracedPair>,
     /// The pairs of different requests that got no schedule.
     pub unreached_pairs: usize,
     /// The tables that only work in the background writes. They are not compared.
@@ -37,7 +39,23 @@ pub(crate) struct LeftOut {
     pub count: usize,
 }
 
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(crate) struct UnracedPair {
+    pub requests: [String; 2],
+    pub is_gap: bool,
+}
+
+impl UnracedPair {
+    pub(crate) fn name(&self) -> String {
+        self.requests.join(" + ")
+    }
+}
+
 impl RecordingSummary {
+    pub(crate) fn unraced_gaps(&self) -> BTreeSet<String> {
+        self.unraced_pairs.iter().filter(|pair| pair.is_gap).map(UnracedPair::name).collect()
+    }
+
     pub(crate) fn leave_out(&mut self, request: &str, reason: &str) {
         match self
             .left_out

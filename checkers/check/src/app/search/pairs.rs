@@ -28,6 +28,7 @@ use crate::{
             schedules::Announce,
             status::Status,
             turns::{Turn, Turns},
+            unraced::Candidates,
         },
         testbed::{commands::refusals, context::Context, isolation, servers::Testbed},
     },
@@ -47,6 +48,7 @@ pub(crate) struct Check<'a> {
     /// Those of a recording, only for `--save-runs`.
     pub saved_requests: Vec<SavedRequest>,
     pub(super) turns: Turns<'a>,
+    pub(super) unraced: Candidates,
 }
 
 /// Where and how the further runs of a pair are made.
@@ -97,6 +99,7 @@ impl<'a> Check<'a> {
             placements: Vec::new(),
             saved_requests: Vec::new(),
             turns: Turns::default(),
+            unraced: Candidates::default(),
         };
         pairs(context.project)
             .into_iter()
@@ -221,7 +224,7 @@ impl<'a> Check<'a> {
                 );
             }
             (End::Failed(reason), _) => self.result.unchecked.push((operations, reason)),
-            (End::Invalid, Some(recording)) => recording.invalid_pairs += 1,
+            (End::Invalid, Some(recording)) => self.unraced.note_invalid(&operations, recording),
             (End::Expired(Expiry { request, reason }), Some(recording)) => {
                 if recording.expired.insert(request.clone()) {
                     recording.leave_out(&request, &reason);

@@ -92,7 +92,8 @@ impl<'a> Check<'a> {
             replays.unwrap_or_else(|| inconclusive(with_failure(OUT_OF_TIME, &selection)))?;
         let mut plan = sweep_plan::pairs(context.project, &selection, &replays);
         selection.summary.unreached_pairs = plan.split_off(plan.len().min(PAIRS_MAX)).len();
-        for PlannedPair { operations, round, requests } in plan {
+        for PlannedPair { operations, round, requests, if_unraced } in plan {
+            self.unraced.plan(&operations, if_unraced);
             let [one, other] = requests.map(|index| &selection.selected[index].calibration);
             let calibration = one.clone().merge(other);
             self.turns.add(operations, round, Some(calibration));

@@ -13,8 +13,9 @@ use crate::app::{
     recording::{
         request_pairs::{self, RequestPair},
         row_use::Sharing,
-        selection::{REPEAT_SUFFIX, Refused, Selection},
+        selection::{REPEAT_SUFFIX, Refused, Selected, Selection},
     },
+    search::unraced::IfUnraced,
 };
 
 /// By this round, each request has run its six most suspicious schedules against itself.
@@ -30,6 +31,7 @@ pub(super) struct PlannedPair<'a> {
     pub round: usize,
     /// The indexes of the selected requests whose calibrations it needs.
     pub requests: [usize; 2],
+    pub if_unraced: IfUnraced,
 }
 
 /// The selected requests in their order, then those of the second buyer, and then the refused ones.
@@ -65,6 +67,7 @@ pub(super) fn pairs<'a>(
     replays: &[bool],
 ) -> Vec<PlannedPair<'a>> {
     let Selection { selected, refused, .. } = selection;
+    let is_lockstep = project.recording.as_ref().is_some_and(|it| it.is_lockstep);
     let is_exhaustive = project.recording.as_ref().is_some_and(|it| it.checks_every_pair);
     let mut pairs = Vec::new();
     let pair = |indexes: [usize; 2]| {
@@ -79,7 +82,9 @@ pub(super) fn pairs<'a>(
             .fold(round, usize::max);
         if requests.iter().all(|index| replays[*index]) {
             operations.log(format_args!("chosen for round {round}: {reason}"));
-            pairs.push(PlannedPair { operations, round, requests });
+            let selected = requests.map(|index| &selected[index]);
+            let if_unraced = if_unraced(&operations, selected, is_lockstep);
+            pairs.push(PlannedPair { operations, round, requests, if_unraced });
         } else {
             operations.log(format_args!("skipped: a request does not replay"));
         }
@@ -121,6 +126,26 @@ pub(super) fn pairs<'a>(
 
     pairs.sort_by_key(|pair| pair.round);
     pairs
+}
+
+/// Where B is a refused request or the other buyer's, both of `selected` are A.
+fn if_unraced(
+    operations: &OperationPair<'_>,
+    [one, other]: [&Selected; 2],
+    is_lockstep: bool,
+) -> IfUnraced {
+    let is_incidental = one.request.is_incidental || other.request.is_incidental;
+    let has_one_route = operations.routes().len() == 1;
+    let has_common_row = one.name != other.name && one.changes_row_of(other);
+    let has_partners = one.partner.is_some() && other.partner.is_some();
+    match (has_one_route, has_common_row) {
+        _ if is_incidental => IfUnraced::Count,
+        // Each has raced the same request of the other buyer.
+        (true, _) if has_partners => IfUnraced::Count,
+        (true, true) if !is_lockstep => IfUnraced::Gap,
+        (false, false) => IfUnraced::Count,
+        _ => IfUnraced::Name,
+    }
 }
 
 fn earliest_round(request: &RecordedRequest) -> usize {
