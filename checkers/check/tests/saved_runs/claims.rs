@@ -23,11 +23,11 @@ impl Step {
         let statement = self.sql.replace("for update", "");
         let verbs = ["insert ", "update ", "delete ", "stub: ", "email ", "select buy(", "call "];
         verbs.iter().any(|verb| statement.contains(verb))
-            || self.sql.starts_with("redis: ") && !self.has(&[": get ", ": exists "])
+            || self.sql.starts_with("redis: ") && !self.has(&[": get ", ": exists ", ": ttl "])
     }
 
     fn is_void(&self) -> bool {
-        ["0 rows", "no rows", "nil", "0"].contains(&self.result.as_str())
+        ["0 rows", "no rows", "nil", "0", "-2"].contains(&self.result.as_str())
     }
 
     fn is_error(&self) -> bool {

@@ -64,14 +64,17 @@ impl<'a> CriticalSection<'a> {
     }
 }
 
+/// Whether a read's reply is the one for a key that does not exist: that of `EXISTS` or `STRLEN`, of
+/// `TTL`, or of `TYPE`. A command that returns the stored value may return those as data.
+fn means_absent(command: &str, reply: &str) -> bool {
+    reply == "nil" || !command.contains("GET") && ["0", "-2", "none"].contains(&reply)
+}
+
 /// Whether `write` sets the key that `read` has found missing, as one `SET NX` would.
 pub(super) fn sets_after_miss(read: &Step, write: &Step) -> bool {
     let [(name, key)] = &write.statement.commands[..] else { return false };
-    let is_miss = match &read.statement.commands[..] {
-        [(name, own)] if own == key && name == "GET" => {
-            read.reply == Reply::Value("nil".to_owned())
-        }
-        [(name, own)] => own == key && name == "EXISTS" && read.reply.is_empty(),
+    let is_miss = match (&read.statement.commands[..], &read.reply) {
+        ([(name, own)], Reply::Value(reply)) => own == key && means_absent(name, reply),
         _ => false,
     };
     is_miss
