@@ -168,6 +168,21 @@ async fn run_without_contention_proves_nothing() {
 }
 
 #[tokio::test]
+async fn fifo_is_ranked_only_as_the_sole_policy() {
+    // Waiters that sleep for a second lose to a queue.
+    let load = ["--lock=safe", "--base=1s", "--cap=1s", "--runs=1", "--duration=100ms", "--json"];
+    for (policies, ranked) in [("fixed,fifo", "fixed"), ("fifo", "fifo")] {
+        let flags = [&load[..], &["--concurrency=2", "--latency=1ms", "--retry", policies]];
+        let (_, report) = read(&compare(&flags.concat()).await);
+        let answer = report["answer"].as_str().unwrap();
+        assert!(answer.contains(&format!("`safe` with retry={ranked} ")), "{answer}");
+        let tables = list(&report["parts"][1], "tables");
+        assert_eq!(tables[0]["rows"][0][1], ranked);
+        assert_eq!(list(&tables[1], "rows").last().unwrap()[1], "fifo", "it keeps its row");
+    }
+}
+
+#[tokio::test]
 async fn text_fits_a_terminal() {
     let postgres = Postgres::shared().await;
     let load = ["--lock", "none,postgres-optimistic", "--retry", "decorrelated", "--runs", "2"];

@@ -131,6 +131,13 @@ impl Cell {
         format!("{}, retry={}", self.lock.row().name, self.policy.name())
     }
 
+    /// Whether a ranking of these samples counts this cell. Under `fifo`, most purchases send no
+    /// lock commands, which would flatter every lock. So it counts only as the sole policy.
+    pub fn is_ranked(self, samples: &[Sample]) -> bool {
+        let is_fifo = |cell: Self| cell.policy == RetryPolicy::Fifo;
+        !(is_fifo(self) && self.lock.row().has_lock()) || samples.iter().all(|it| is_fifo(it.cell))
+    }
+
     pub async fn measure(
         self,
         harness: &Harness,

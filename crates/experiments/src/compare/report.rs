@@ -66,14 +66,20 @@ fn overview(part: &mut Part, mut best: Vec<CellSamples<'_>>) {
 /// What was run, and how to read the figures.
 fn title(strategies: usize, policies: &[RetryPolicy], load: &Load) -> String {
     let strategies = counted(strategies as u64, "strategy", "strategies");
-    let fifo = match policies.contains(&RetryPolicy::Fifo) {
-        true => {
-            ". With retry=fifo, the clients of each process take turns, so even a broken lock \
-             admits one client at a time. Up to 17 of them share one lease, which saves lock commands"
-        }
-        false => "",
-    };
+    let fifo = fifo_note(policies);
     format!("Comparison of {strategies}: {}. Figures are medians over runs{fifo}", load.describe())
+}
+
+/// The end of a title that explains `retry=fifo`, if it is one of these policies.
+pub fn fifo_note(policies: &[RetryPolicy]) -> String {
+    if !policies.contains(&RetryPolicy::Fifo) {
+        return String::new();
+    }
+    let ranking = if policies.len() > 1 { ", so the ranking leaves it out" } else { "" };
+    format!(
+        ". With retry=fifo, the clients of each process take turns, so even a broken lock admits \
+         one client at a time. Up to 17 of them share one lease, which saves lock commands{ranking}"
+    )
 }
 
 pub fn side_by_side(
@@ -173,10 +179,11 @@ fn most(sold: &[(String, Vec<f64>)]) -> Option<String> {
     })
 }
 
-/// All runs, grouped by strategy and retry policy. Runs are pooled if the policy has no effect.
+/// The runs that a ranking counts, grouped by strategy and retry policy. Runs are pooled if the
+/// policy has no effect.
 fn contenders(samples: &[Sample]) -> Vec<CellSamples<'_>> {
     let mut all: Vec<CellSamples<'_>> = Vec::new();
-    for it in samples {
+    for it in samples.iter().filter(|it| it.cell.is_ranked(samples)) {
         let is_alike = |cell: Cell| {
             let Cell { lock, policy } = it.cell;
             cell.lock == lock && (cell.policy == policy || !lock.row().heeds_retry())
