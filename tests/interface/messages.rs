@@ -34,6 +34,7 @@ const FOREIGN: &[(&str, &str)] = &[
     // CSS, a unit, and parts of paths.
     ("checkers/check/src/app/report/html.rs", "--actors:"),
     ("checkers/check/src/app/report/html.rs", "--column:"),
+    ("crates/cli/src/compare.rs", "/s"),
     ("crates/report/src/html/style.rs", "--strategy:"),
     ("crates/server/src/http/ui/assets.rs", "/images.rs"),
     ("crates/server/src/http/ui/race.rs", "/report."),

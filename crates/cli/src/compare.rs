@@ -1,6 +1,8 @@
 //! The flags of `locklab compare`.
 
-use clap::Args;
+use std::ops::RangeInclusive;
+
+use clap::{Arg, ArgMatches, Args, Command, parser::ValueSource};
 use tokio::time::Duration;
 
 use super::{
@@ -11,11 +13,16 @@ use super::{
 use locklab_locks::wait::RetryPolicy;
 use locklab_shop::{number, strategy::StrategyId};
 
+const NAME: &str = "compare";
 /// The default retry policies: one of each kind. The other policies are variants of a back-off.
 const POLICIES: &str = "none,fixed,jitter,notify,fifo";
 /// The shortest and the longest time for which one combination is measured.
-const DURATION_RANGE: std::ops::RangeInclusive<Duration> =
-    Duration::from_millis(50)..=Duration::from_secs(20);
+const DURATION_RANGE: RangeInclusive<Duration> =
+    Duration::from_millis(50)..=Duration::from_secs(300);
+/// The lowest and the highest arrival rate, in purchases per second.
+const RATES: RangeInclusive<f64> = 0.1..=100_000.0;
+/// A store keeps the histories of this many products, and each audit needs one.
+const PRODUCTS_MAX: u32 = 100;
 /// The maximum number of clients. Each sends purchases in a loop.
 const BUYERS_MAX: u32 = 200;
 
@@ -28,17 +35,19 @@ pub struct CompareArgs {
     pub lock: Vec<StrategyId>,
 
     /// Retry policies to measure with each strategy, separated by commas [default:
-    /// none,fixed,jitter,notify,fifo]
+    /// none,fixed,jitter,notify,fifo. With --rate or a list: notify, or jitter if the strategy has
+    /// no notifications]
     #[arg(long, value_delimiter = ',', value_parser = policy(), default_value = POLICIES,
           hide_default_value = true)]
     pub retry: Vec<RetryPolicy>,
 
-    /// Number of concurrent clients. All clients buy the same product. Each client sends its next
-    /// request as soon as it has a response
+    /// Number of concurrent clients. Each client sends its next request as soon as it has a
+    /// response
     #[arg(long, default_value_t = 8, value_parser = number::between::<u32>(1, BUYERS_MAX))]
     pub concurrency: u32,
 
-    /// Duration of each run (default unit: ms). A run measures one strategy with one retry policy
+    /// Duration of each run (default unit: ms). A run measures one strategy with one retry policy.
+    /// With --rate or a list, the default is long enough for a p99
     #[arg(long, default_value = "500ms", value_parser = measured)]
     pub duration: Duration,
 
@@ -66,8 +75,8 @@ pub struct CompareArgs {
     #[arg(long, default_value_t = 3, value_parser = number::between::<u32>(1, 100))]
     pub runs: u32,
 
-    /// Random seed that determines the order of the measurements and the retry jitter. By default,
-    /// Locklab picks a new seed and prints it
+    /// Random seed that determines the order of the measurements, the arrivals and the retry
+    /// jitter. By default, Locklab picks a new seed and prints it
     #[arg(long, value_name = "NUMBER", default_value_t = random(), hide_default_value = true,
           value_parser = seed())]
     pub seed: u64,
@@ -77,14 +86,95 @@ pub struct CompareArgs {
     pub report: OutputArgs,
 }
 
+/// The flags of `compare` that [`CompareArgs`] lacks. Internal to Locklab.
+#[derive(Debug, Clone, Default)]
+#[non_exhaustive]
+pub struct CompareOptions {
+    /// The values of `--rate`, in purchases per second. Each list is empty without its flag.
+    pub rates: Vec<f64>,
+    /// The values of `--concurrency`.
+    pub concurrencies: Vec<u32>,
+    /// The values of `--work`.
+    pub works: Vec<Duration>,
+    /// The value of `--products`.
+    pub products: Option<u32>,
+    /// Whether `--retry` was given.
+    pub has_retry: bool,
+    /// Whether `--duration` was given.
+    pub has_duration: bool,
+}
+
+impl CompareOptions {
+    /// The longest run without `--rate`. Nothing else limits how many purchases it records.
+    pub const CLOSED_DURATION_MAX: Duration = Duration::from_secs(20);
+
+    /// Adds the flags to a subcommand, if it is `compare`. It must have `--work` by now.
+    pub(super) fn augment(subcommand: Command) -> Command {
+        if subcommand.get_name() != NAME {
+            return subcommand;
+        }
+        let flag = |name: &'static str| {
+            let flag = Arg::new(name).long(name).allow_negative_numbers(true);
+            flag.help_heading(None::<&str>).display_order(1)
+        };
+        let rate = flag("rate").value_name("PER_SECOND").value_parser(rate).help(
+            "Purchases per second, instead of --concurrency. Clients arrive at random times (a \
+             Poisson process), however slow the responses are. The report says which strategies \
+             cope, and at what p99",
+        );
+        let products = flag("products")
+            .value_name("PRODUCTS")
+            .value_parser(number::between::<u32>(1, PRODUCTS_MAX))
+            .default_value("1")
+            .help("Number of products. Each purchase picks one at random");
+        subcommand.args([rate, products]).mut_args(|flag| match flag.get_id().as_str() {
+            "rate" | "concurrency" | "work" | "delay" => {
+                let help = flag.get_help().map(ToString::to_string).unwrap_or_default();
+                let help = format!("{help}. To sweep several values, separate them with commas");
+                flag.value_delimiter(',').help(help)
+            }
+            _ => flag,
+        })
+    }
+
+    pub(super) fn from_matches(matches: &ArgMatches) -> Self {
+        let Some(own) = matches.subcommand_matches(NAME) else { return Self::default() };
+        Self {
+            rates: given(own, "rate"),
+            concurrencies: given(own, "concurrency"),
+            works: [given(own, "work"), given(own, "delay")].concat(),
+            products: own.get_one("products").copied(),
+            has_retry: is_given(own, "retry"),
+            has_duration: is_given(own, "duration"),
+        }
+    }
+}
+
+fn is_given(matches: &ArgMatches, flag: &str) -> bool {
+    matches.value_source(flag) == Some(ValueSource::CommandLine)
+}
+
+/// The values of a flag on the command line, without its default.
+fn given<T: Copy + Send + Sync + 'static>(matches: &ArgMatches, flag: &str) -> Vec<T> {
+    let values = matches.get_many(flag).filter(|_| is_given(matches, flag));
+    values.into_iter().flatten().copied().collect()
+}
+
+/// Parses a rate, also as reports print it: `400/s`.
+fn rate(text: &str) -> Result<f64, String> {
+    let rate = text.strip_suffix("/s").unwrap_or(text).parse().ok();
+    rate.filter(|rate| RATES.contains(rate)).ok_or_else(|| {
+        let (min, max) = RATES.into_inner();
+        format!("expected purchases per second, from {min} to {max}, such as 400 or 100,200,400")
+    })
+}
+
 fn measured(text: &str) -> Result<Duration, String> {
     let duration = positive_duration(text)?;
     let valid = || {
-        format!(
-            "expected a duration from {:?} to {:?}",
-            DURATION_RANGE.start(),
-            DURATION_RANGE.end()
-        )
+        let (min, max) = DURATION_RANGE.into_inner();
+        let closed = CompareOptions::CLOSED_DURATION_MAX;
+        format!("expected a duration from {min:?} to {closed:?}, or to {max:?} with --rate")
     };
     DURATION_RANGE.contains(&duration).then_some(duration).ok_or_else(valid)
 }

@@ -9,6 +9,7 @@ use tokio_util::sync::CancellationToken;
 use super::{
     advise::AdviseOptions,
     choose_ttl::HoldsFormat,
+    compare::CompareOptions,
     embed::Embed,
     latency::LatencyFlag,
     parsers::{
@@ -103,6 +104,11 @@ pub struct Config {
     /// The flags of `advise` that `AdviseArgs` lacks.
     #[arg(skip)]
     pub advise: AdviseOptions,
+
+    /// The flags of `compare` that `CompareArgs` lacks. Internal to Locklab.
+    #[arg(skip)]
+    #[doc(hidden)]
+    pub compare: CompareOptions,
 
     /// Whether the nodes of Redlock were never used before; see `RedlockOptions::are_new`.
     #[arg(skip)]

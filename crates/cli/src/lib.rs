@@ -46,6 +46,8 @@ pub use self::anomaly::{Anomaly, AnomalyArgs, AnomalyName, AnomalySelection};
 pub use self::charge::ChargeArgs;
 pub use self::choose_ttl::{ChooseTtlArgs, HoldsFormat};
 pub use self::compare::CompareArgs;
+#[doc(hidden)]
+pub use self::compare::CompareOptions;
 pub use self::config::{Config, LogFormat};
 pub use self::embed::Embed;
 pub use self::environment::{
@@ -157,6 +159,7 @@ impl Cli {
             matches!(cli.command, Some(Command::Member(_) | Command::Scenario(Scenario::Buyers)));
         cli.config.read_strategies(&matches);
         cli.config.advise = AdviseOptions::from_matches(&matches);
+        cli.config.compare = CompareOptions::from_matches(&matches);
         cli.config.holds_format = HoldsFormat::from_matches(&matches);
         if let Some(Command::Scenario(scenario)) = &mut cli.command {
             flag_names::apply(scenario, &matches);
@@ -175,7 +178,8 @@ impl Cli {
     pub fn command_line_with(extra: &[clap::Command]) -> clap::Command {
         let command = Self::command().subcommands(extra).mut_subcommands(HoldsFormat::augment);
         let command =
-            command_groups::with_grouped_help(command.mut_subcommands(flag_names::augment));
+            command.mut_subcommands(flag_names::augment).mut_subcommands(CompareOptions::augment);
+        let command = command_groups::with_grouped_help(command);
         man_pages::with_inherited_flags(command.mut_args(|flag| flag.global(true)))
     }
 }

@@ -109,6 +109,9 @@ pub enum Scenario {
     /// Compare retry policies under contention
     Retry(RetryArgs),
     /// Measure the throughput and latency of every locking strategy
+    ///
+    /// To find out which strategy copes with your traffic, pass --rate and --products. See
+    /// docs/capacity.md.
     Compare(CompareArgs),
     /// Recommend a TTL from measured lock hold times
     ///

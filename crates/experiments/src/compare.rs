@@ -1,19 +1,30 @@
 //! `locklab compare`: benchmarks every strategy with every retry policy under the same load. It
 //! checks each strategy's guarantee, and asserts nothing about speed.
 
+mod arrivals;
 pub mod benchmark_run;
+mod bottleneck;
+mod capacity;
 pub mod checks;
 mod handoff_latency;
 mod report;
+mod sweep;
+mod sweep_point;
+mod sweep_report;
+mod traffic;
 
 use rand::{SeedableRng, rngs::SmallRng, seq::SliceRandom};
+use serde_json::{Value, json};
 use tokio::time::Duration;
 
-use self::benchmark_run::{Cell, Load, Sample};
+use self::{
+    benchmark_run::{Cell, Load, Sample},
+    sweep::Sweep,
+};
 use super::{
     Harness, Progress, ScenarioError,
     harness::{
-        race,
+        progress, race,
         settings::{self, Settings},
     },
 };
@@ -26,24 +37,28 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, Scenario
     let locks = config.strategies(&args.lock);
     let policies = each_once(&args.retry);
     let seed = args.seed;
-    let load = Load {
-        buyers: args.concurrency,
-        duration: args.duration,
-        work: args.delay,
-        ttl: args.ttl,
-        base: args.base,
-        cap: args.cap,
-        processes: args.processes,
-    };
-    let harness = Harness::open(config, &locks, records(load.duration)).await?;
+    let (load, sweep) = sweep::read(args, &config.compare)?;
+    let loads = sweep.as_ref().map_or_else(|| vec![load], |it| it.loads.clone());
+    let has_own_policy = sweep.is_some() && !config.compare.has_retry;
+    if let Some(sweep) = &sweep {
+        let cells = locks.len() * if has_own_policy { 1 } else { policies.len() };
+        progress::announce(&sweep.estimate(cells as u32 * args.runs));
+    }
+    let longest = loads.iter().map(|it| it.duration).max().unwrap_or_default();
+    let harness = Harness::open(config, &locks, records(longest)).await?;
     let mut report = harness.report("compare", Some(seed)).await;
     let mut parts = Vec::new();
     let mut cells = Vec::new();
     for &lock in &locks {
-        let mut part = Part::new(title(lock, &load));
+        let mut part = Part::new(title(lock, &loads));
+        let policies = match has_own_policy {
+            true => vec![sweep::waiting_policy(&harness, lock).await],
+            false => policies.clone(),
+        };
         let claim = checks::guarantee(lock, &load, &policies).claim();
         if harness.allows_ttl(lock, load.ttl, &mut part, claim) {
             cells.extend(policies.iter().map(|&policy| Cell { lock, policy }));
+            let load = sweep.as_ref().map_or(load, |_| sweep::warm_up_load(load));
             if let Some(Err(error)) = harness.until_stopped(warm_up(&harness, lock, &load)).await {
                 part.unknown("the warm-up completes", error);
             }
@@ -52,7 +67,7 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, Scenario
     }
     let settings = Settings::default();
     let (samples, failures) =
-        settings.record(measure(&harness, &load, (args.runs, seed), cells)).await;
+        settings.record(measure(&harness, &loads, (args.runs, seed), &cells)).await;
     harness.close().await;
     for (lock, mut part) in parts {
         let own: Vec<&Sample> = samples.iter().filter(|it| it.cell.lock == lock).collect();
@@ -61,21 +76,36 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, Scenario
             let reason = format!("{} could not be measured. First error: {first}", failed.count());
             part.unknown("every run is measured", reason);
         }
-        if !own.is_empty() {
-            checks::judge(&mut part, lock, &load, &own);
+        checks::judge_loads(&mut part, lock, &loads, &own);
+        if sweep.is_none() {
             report::figures(&mut part, &policies, &own);
-            part.evidence.extend(own.iter().filter_map(|it| serde_json::to_value(it).ok()));
         }
+        part.evidence.extend(own.iter().map(|it| evidence(it, sweep.as_ref())));
         part.is_detail = true;
         report.parts.push(part);
     }
-    report.answer = report::answer(&samples);
     if !samples.is_empty() {
-        let mut part = report::side_by_side(&locks, &policies, &load, &samples);
+        let (answer, mut part) = match &sweep {
+            Some(sweep) => sweep_report::of(sweep, &cells, &samples),
+            None => {
+                let part = report::side_by_side(&locks, &policies, &load, &samples);
+                (report::answer(&samples, &load), part)
+            }
+        };
         settings.show(&mut part);
+        report.answer = answer;
         report.parts.push(part);
     }
     Ok(report)
+}
+
+fn evidence(sample: &Sample, sweep: Option<&Sweep>) -> Value {
+    let mut evidence = json!(sample);
+    if let Some(sweep) = sweep {
+        evidence["value"] = json!(sweep.axis.value(&sample.load));
+        evidence["traffic"] = json!(sample.traffic);
+    }
+    evidence
 }
 
 /// How many records of a product to keep for a race of this length: 10,000 for each second, within
@@ -100,17 +130,19 @@ pub async fn warm_up(
 /// alike. Also returns the failures and their strategies.
 async fn measure(
     harness: &Harness,
-    load: &Load,
+    loads: &[Load],
     (runs, seed): (u32, u64),
-    mut cells: Vec<Cell>,
+    cells: &[Cell],
 ) -> (Vec<Sample>, Vec<(StrategyKey, String)>) {
+    let mut cells: Vec<(Cell, &Load)> =
+        cells.iter().flat_map(|&cell| loads.iter().map(move |load| (cell, load))).collect();
     let mut samples = Vec::new();
     let mut failures = Vec::new();
     let mut rng = SmallRng::seed_from_u64(seed);
     let bar = Progress::bar(u64::from(runs) * cells.len() as u64, "Comparing strategies");
     for run in 1..=runs {
         cells.shuffle(&mut rng);
-        for &cell in &cells {
+        for &(cell, load) in &cells {
             let name = cell.name();
             bar.set_message(format!("Measuring {name}, run {run} of {runs}"));
             let seed = seed.wrapping_add(run.into());
@@ -126,6 +158,6 @@ async fn measure(
     (samples, failures)
 }
 
-pub fn title(lock: StrategyKey, load: &Load) -> String {
-    format!("{}: {}", lock.row().name, load.describe())
+pub fn title(lock: StrategyKey, loads: &[Load]) -> String {
+    format!("{}: {}", lock.row().name, Load::describe(loads))
 }

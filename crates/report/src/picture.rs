@@ -82,7 +82,8 @@ pub struct Curves {
 pub struct Curve {
     /// The name of the line.
     pub name: String,
-    /// The points, from left to right.
+    /// The points, from left to right. In [`Curves`], the line passes through the median of points
+    /// with the same x, and a whisker shows their range.
     pub points: Vec<(f64, f64)>,
 }
 

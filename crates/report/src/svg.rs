@@ -15,6 +15,7 @@ pub use self::{
 
 use maud::Markup;
 
+pub(crate) use self::line_charts::sweep;
 use self::shapes::WIDTH;
 use super::picture::Picture;
 

@@ -81,7 +81,7 @@ impl Table {
         };
         let mut column_groups: Vec<Vec<usize>> = Vec::new();
         let mut room = 0;
-        for column in 1..self.columns.len() {
+        for column in (1..self.columns.len()).filter(|it| self.is_shown(*it)) {
             match column_groups.last_mut().filter(|_| room >= width(column)) {
                 Some(group) => group.push(column),
                 None => {
@@ -95,6 +95,12 @@ impl Table {
             column_groups.push(vec![0]);
         }
         column_groups
+    }
+
+    /// Whether people see a column: one without any value is only in the JSON.
+    pub(super) fn is_shown(&self, column: usize) -> bool {
+        let has_value = |row: &Vec<String>| row.get(column).is_some_and(|it| !it.is_empty());
+        column == 0 || self.rows.is_empty() || self.rows.iter().any(has_value)
     }
 
     /// Whether all cells of a column are figures, which are aligned to the right.
@@ -165,6 +171,8 @@ mod tests {
         assert!(text.matches("full").count() > 1, "{text}");
         assert_eq!(text.matches("sparse").count(), 1, "{text}");
         assert!(text.contains("7.5") && text.contains("blank"), "{text}");
+        table.rows.truncate(1);
+        assert_eq!(table.to_string().matches("a-long-column-").count(), 2, "the others are empty");
     }
 
     #[test]

@@ -163,6 +163,7 @@ async fn every_layout_is_usable() {
         ("check", &[&["--only=late-release", "--"], &worker[..]].concat()[..]),
         ("advise", &["--holders=3"]),
         ("compare", &["--lock=none,safe", "--retry=jitter", "--duration=50", "--runs=1"]),
+        ("compare", &["--lock=safe,atomic", "--rate=50,400", "--work=9", "--duration=200"]),
         ("deadlock", &["--ttl=500"]),
     ] {
         let page = file(&format!("layout-{name}.html"));

@@ -48,6 +48,8 @@ pub struct Measurement {
 fn load(case: &Case) -> Load {
     Load {
         buyers: case.buyers.clamp(BUYERS_MIN, BUYERS_MAX),
+        rate: None,
+        products: 1,
         duration: RACE,
         work: case.work.min(WORK_MAX),
         ttl: case.ttl.max(TTL_MIN),
@@ -81,7 +83,7 @@ pub async fn measure(
 ) -> (Part, Measurement) {
     let row = lock.row();
     let load = load(case);
-    let title = compare::title(lock.into(), &load);
+    let title = compare::title(lock.into(), &[load]);
     let mut part = Part::new(format!("Test of {title}{}", scaled(case, &load)));
     let mut measurement = Measurement { race: None, paused: None };
     let policy = match row.family {

@@ -1,11 +1,12 @@
-//! One cell of the benchmark matrix: a single run of one strategy with one retry policy. All buyers
-//! purchase the same product in a loop.
+//! One cell of the benchmark matrix: a single run of one strategy with one retry policy. Clients
+//! purchase in a loop, or arrive at a rate.
 
+use futures_util::{StreamExt, TryStreamExt, stream};
 use serde::Serialize;
 use serde_json::Value;
 use tokio::time::Duration;
 
-use super::handoff_latency::hand_offs;
+use super::{arrivals, bottleneck::UsageMeter, handoff_latency::hand_offs, traffic::Traffic};
 use crate::{
     FinalState, Harness, ScenarioError,
     harness::{
@@ -18,16 +19,20 @@ use crate::{
     },
 };
 use locklab_lab::Lab;
-use locklab_locks::{
-    duration,
-    wait::{RetryOptions, RetryPolicy},
-};
+use locklab_locks::wait::{RetryOptions, RetryPolicy};
 use locklab_report::{LockOutcome, RunEntry};
 use locklab_shop::{
     measure::{cpu, sample},
+    product::Product,
     stock::STOCK_MAX,
     strategy_key::StrategyKey,
 };
+
+/// How many products are put on sale or audited at once.
+const PRODUCTS_AT_ONCE: usize = 4;
+/// The shortest and the longest time for which an arriving client waits. The longest is the default
+/// of the HTTP API.
+const ARRIVAL_WAITS: [Duration; 2] = [Duration::from_secs(2), Duration::from_secs(10)];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct Cell {
@@ -36,9 +41,13 @@ pub struct Cell {
     pub policy: RetryPolicy,
 }
 
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Load {
+    /// The number of clients that purchase in a loop. With a rate, they only run the warm-up.
     pub buyers: u32,
+    /// Arrivals per second, in an open model.
+    pub rate: Option<f64>,
+    pub products: u32,
     /// How long clients keep starting purchases.
     pub duration: Duration,
     pub work: Duration,
@@ -51,21 +60,58 @@ pub struct Load {
 }
 
 impl Load {
-    /// The load in words, for a title.
-    pub(super) fn describe(&self) -> String {
-        let Self { buyers, duration, work, ttl, processes, .. } = self;
-        let clients = race::describe_clients(*buyers, *processes, ["client", "clients"]);
-        let work = duration::format(*work);
-        format!("{clients} for {duration:?} (work {work}, TTL {ttl:?})")
-    }
-}
+    #[cfg(test)]
+    pub(super) const EXAMPLE: Self = Self {
+        buyers: 8,
+        rate: None,
+        products: 1,
+        duration: Duration::from_secs(3),
+        work: Duration::from_millis(10),
+        ttl: Duration::from_secs(2),
+        base: Duration::from_millis(5),
+        cap: Duration::from_millis(100),
+        processes: 1,
+    };
 
-impl Load {
+    /// The loads of a comparison in words, for a title. They differ in at most one flag.
+    pub(super) fn describe(loads: &[Self]) -> String {
+        let Some(Self { rate, products, ttl, processes, .. }) = loads.last() else {
+            return String::new();
+        };
+        let range = |of: fn(&Self) -> String| match (of(&loads[0]), of(&loads[loads.len() - 1])) {
+            (first, last) if first == last => first,
+            (first, last) => format!("{first} to {last}"),
+        };
+        let clients = match (rate, loads[0].buyers, loads[loads.len() - 1].buyers) {
+            (Some(_), ..) => {
+                let rates = range(|it| it.rate.unwrap_or_default().to_string());
+                format!("{rates} random arrivals per second")
+            }
+            (None, first, last) => {
+                let clients = race::describe_clients(last, *processes, ["client", "clients"]);
+                if first == last { clients } else { format!("{first} to {clients}") }
+            }
+        };
+        let products =
+            if *products > 1 { format!(" on {products} products") } else { String::new() };
+        let duration = range(|it| format!("{:?}", it.duration));
+        let work = range(|it| format!("{:?}", it.work));
+        format!("{clients}{products} for {duration} (work {work}, TTL {ttl:?})")
+    }
+
+    /// How many clients arrive in a run; 0 without a rate.
+    pub fn arrivals(&self) -> usize {
+        (self.rate.unwrap_or_default() * self.duration.as_secs_f64()).round() as usize
+    }
+
     /// The race of buyers under this load, for a product that does not sell out.
     pub fn race(&self, Cell { lock, policy }: Cell) -> Race {
-        let Self { buyers, duration, work, ttl, base, cap, processes } = *self;
-        // Long enough for any lease that was left behind to expire.
-        let wait = duration + ttl;
+        let Self { buyers, rate, duration, work, ttl, base, cap, processes, .. } = *self;
+        let wait = match rate {
+            Some(_) => duration.clamp(ARRIVAL_WAITS[0], ARRIVAL_WAITS[1]),
+            // Long enough for any lease that was left behind to expire.
+            None => duration + ttl,
+        };
         let max_retries = u32::MAX;
         let retry =
             RetryOptions { policy, base, cap, max_retries, wait, ..RetryOptions::default() };
@@ -80,6 +126,11 @@ impl Load {
 pub struct Sample {
     #[serde(flatten)]
     pub cell: Cell,
+    #[serde(skip)]
+    pub load: Load,
+    /// Only a sweep reports this.
+    #[serde(skip)]
+    pub traffic: Traffic,
     /// The number of the run, from 1.
     pub run: u32,
     pub purchases: usize,
@@ -120,11 +171,15 @@ pub struct Sample {
     pub ok: bool,
     /// Warnings about gaps in the history.
     pub gaps: Vec<String>,
+    /// The audit of the product with the worst outcome.
     pub audit: Value,
+    /// The audit of each product, if there are several.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub audits: Vec<Value>,
 }
 
 /// The CPU time so far of Locklab, and of the strategy's backends.
-type CpuTimes = [Option<Duration>; 2];
+pub type CpuTimes = [Option<Duration>; 2];
 
 impl Cell {
     pub fn name(&self) -> String {
@@ -146,38 +201,62 @@ impl Cell {
         seed: u64,
     ) -> Result<Sample, ScenarioError> {
         let race = load.race(self);
-        let product = harness.create_product(race.scenario, race.lock, race.units).await?;
+        let products = self.create_products(harness, race.scenario, load.products).await?;
         let plans = shuffled(load.buyers, seed, |buyer| {
-            let until = Some(load.duration);
-            Plan { until, ..Plan::new(buyer, race.lock, race.order(&product)) }
+            let plan = Plan::new(buyer, race.lock, race.order(&products[0]));
+            Plan { until: Some(load.duration), products: products.clone(), ..plan }
         });
-        let (entries, cpu_times) = if load.processes <= 1 {
+        let mut generator = None;
+        let (purchases, cpu_times, usage) = if load.processes <= 1 {
+            let meter = UsageMeter::start(&harness.lab);
             let before = self.cpu_times(&harness.lab, None);
-            let entries = race::run(harness, plans, 1).await?.entries;
-            (entries, since(before, self.cpu_times(&harness.lab, None)))
+            let purchases = if load.rate.is_some() {
+                let (purchases, lag) = arrivals::run(harness, load, &race, &products, seed).await?;
+                generator = Some(lag);
+                purchases
+            } else {
+                race::run(harness, plans, 1).await?
+            };
+            let cpu_times = since(before, self.cpu_times(&harness.lab, None));
+            (purchases, cpu_times, meter.stop(cpu_times))
         } else {
             // The first purchases of new processes make connections, and are not counted.
             let warm = spread(self.warm_up(harness, load).await?, load.processes);
             let mut processes = settings::unrecorded(WorkerPool::start(harness, warm)).await?;
             processes.race().await?;
             processes.assign(spread(plans, load.processes)).await?;
+            let meter = UsageMeter::start(&harness.lab);
             let before = self.cpu_times(&harness.lab, Some(&processes));
-            let entries = processes.race().await?.entries;
-            let after = self.cpu_times(&harness.lab, Some(&processes));
+            let purchases = processes.race().await?;
+            let cpu_times = since(before, self.cpu_times(&harness.lab, Some(&processes)));
+            let usage = meter.stop(cpu_times);
             processes.end().await?;
-            (entries, since(before, after))
+            (purchases, cpu_times, usage)
         };
-        let final_state = FinalState::of(&harness.lab, &product, self.lock).await?;
-        Ok(self.summarize(load, run, &entries, &final_state, cpu_times))
+        let audits = products.iter().map(|it| FinalState::of(&harness.lab, it, self.lock));
+        let states: Vec<FinalState> =
+            stream::iter(audits).buffered(PRODUCTS_AT_ONCE).try_collect().await?;
+        let traffic = Traffic::new(self.lock, load, &purchases, usage, generator);
+        Ok(self.summarize(load, run, (&purchases.entries, traffic), &states, cpu_times))
     }
 
-    /// The warm-up purchases that open connections: one per client, on a separate product.
+    async fn create_products(
+        self,
+        harness: &Harness,
+        scenario: &str,
+        count: u32,
+    ) -> Result<Vec<Product>, ScenarioError> {
+        let products = (0..count).map(|_| harness.create_product(scenario, self.lock, STOCK_MAX));
+        stream::iter(products).buffered(PRODUCTS_AT_ONCE).try_collect().await
+    }
+
+    /// The warm-up purchases that open connections: one per client, on separate products.
     pub async fn warm_up(self, harness: &Harness, load: &Load) -> Result<Vec<Plan>, ScenarioError> {
-        let product = harness.create_product("warm-up", self.lock, STOCK_MAX).await?;
+        let count = load.products.min(load.buyers);
+        let products = self.create_products(harness, "warm-up", count).await?;
         let race = load.race(Self { policy: RetryPolicy::Fixed, ..self });
-        Ok((0..load.buyers)
-            .map(|buyer| Plan::new(buyer, race.lock, race.order(&product)))
-            .collect())
+        let clients = (0..load.buyers).zip(products.iter().cycle());
+        Ok(clients.map(|(buyer, it)| Plan::new(buyer, race.lock, race.order(it))).collect())
     }
 
     fn cpu_times(self, lab: &Lab, processes: Option<&WorkerPool>) -> CpuTimes {
@@ -195,26 +274,29 @@ impl Cell {
         self,
         load: &Load,
         run: u32,
-        entries: &[RunEntry],
-        final_state: &FinalState,
+        (entries, traffic): (&[RunEntry], Traffic),
+        states: &[FinalState],
         [here, servers]: CpuTimes,
     ) -> Sample {
-        let sold = final_state.tally.sold;
+        let sold: i64 = states.iter().map(|it| it.tally.sold).sum();
+        let worst = states.iter().max_by_key(|it| it.did());
+        // A client that arrives buys once, so it has no share of the units.
+        let buyers = if load.rate.is_some() { 0 } else { load.buyers };
         let began_ns = entries.iter().map(|entry| entry.began_ns).min().unwrap_or_default();
         let until_ns = began_ns.saturating_add(load.duration.as_nanos() as u64);
         let sales = || entries.iter().filter(|entry| entry.success);
         let in_time = sales().map(|entry| share_in_time(entry.ended_ns, until_ns, load.work));
         let tries: u64 = entries.iter().map(|entry| 1 + u64::from(entry.retries)).sum();
         let units = |buyer| sales().filter(|entry| entry.buyer == buyer).count() as f64;
-        let units: Vec<f64> = (0..load.buyers).map(units).collect();
-        let longest = (0..load.buyers).map(|buyer| {
+        let units: Vec<f64> = (0..buyers).map(units).collect();
+        let longest = (0..buyers).map(|buyer| {
             let own = || entries.iter().filter(move |entry| entry.buyer == buyer);
             let sold_ns = own().filter(|entry| entry.success).map(|entry| entry.ended_ns);
             // A client still waiting at the deadline waited until that purchase ended.
             let ended_ns = own().map(|entry| entry.ended_ns).fold(until_ns, u64::max);
             longest_gap(began_ns, sold_ns.collect(), ended_ns)
         });
-        let longest_ms = longest.max().unwrap_or_default() as f64 / 1e6;
+        let longest_ms = longest.max().map_or(f64::NAN, |it| it as f64 / 1e6);
         // If nothing was sold, the cost of a sale is not known.
         let per_sale = |it: f64| if sold > 0 { it / sold as f64 } else { f64::NAN };
         let micros =
@@ -223,28 +305,31 @@ impl Cell {
         let holds = entries.iter().map(|entry| entry.hold_ms).filter(|hold| *hold > 0.0);
         Sample {
             cell: self,
+            load: *load,
+            traffic,
             run,
             purchases: entries.len(),
             sold,
             sold_per_s: in_time.fold(0.0, |sum, it| sum + it) / load.duration.as_secs_f64(),
             waits_ms: sales().map(|entry| (entry.duration_ms - entry.work_ms).max(0.0)).collect(),
             holds_ms: holds.collect(),
-            hand_offs_ms: hand_offs(&final_state.history),
+            hand_offs_ms: states.iter().flat_map(|it| hand_offs(&it.history)).collect(),
             tries_per_sale: per_sale(tries as f64),
             fairness: if sold > 0 { sample::jain(&units) } else { f64::NAN },
             units,
             longest_ms,
             cpu_us: micros(here),
             servers_cpu_us: micros(servers),
-            oversold: final_state.tally.oversold(),
-            lost_updates: final_state.tally.lost_updates(),
+            oversold: states.iter().map(|it| it.tally.oversold()).sum(),
+            lost_updates: states.iter().map(|it| it.tally.lost_updates()).sum(),
             ttl_violated: entries.iter().filter(|entry| entry.ttl_violated).count(),
             undecided: undecided.clone().count(),
             error: undecided.filter_map(|entry| entry.error.clone()).next(),
-            did: final_state.did(),
-            ok: final_state.verdict.ok,
-            gaps: final_state.verdict.gaps.clone(),
-            audit: final_state.audit(),
+            did: worst.and_then(FinalState::did),
+            ok: states.iter().all(|it| it.verdict.ok),
+            gaps: states.iter().flat_map(|it| it.verdict.gaps.clone()).collect(),
+            audit: worst.map(FinalState::audit).unwrap_or_default(),
+            audits: states.iter().filter(|_| states.len() > 1).map(FinalState::audit).collect(),
         }
     }
 }

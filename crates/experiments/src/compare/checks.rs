@@ -21,6 +21,20 @@ pub fn guarantee(lock: StrategyKey, load: &Load, policies: &[RetryPolicy]) -> Gu
     Guarantee::listed(&load.race(Cell { lock, policy }))
 }
 
+/// Judges the runs of a sweep. Loads with another guarantee, such as work that outlasts the TTL,
+/// get a check of their own.
+pub fn judge_loads(part: &mut Part, lock: StrategyKey, loads: &[Load], samples: &[&Sample]) {
+    let policies: Vec<RetryPolicy> = samples.iter().map(|it| it.cell.policy).collect();
+    let promised = |load: &Load| guarantee(lock, load, &policies);
+    for alike in loads.chunk_by(|one, other| promised(one) == promised(other)) {
+        let own: Vec<&Sample> =
+            samples.iter().copied().filter(|it| alike.contains(&it.load)).collect();
+        if !own.is_empty() {
+            judge(part, lock, &alike[alike.len() - 1], &own);
+        }
+    }
+}
+
 pub fn judge(part: &mut Part, lock: StrategyKey, load: &Load, samples: &[&Sample]) {
     samples.iter().for_each(|it| part.did(lock.row().name, it.did));
     let policies: Vec<RetryPolicy> = samples.iter().map(|it| it.cell.policy).collect();
@@ -54,6 +68,11 @@ pub fn judge(part: &mut Part, lock: StrategyKey, load: &Load, samples: &[&Sample
     // `None` if clients contend under any of the retry policies.
     let no_contention =
         samples.iter().map(|it| load.race(it.cell).no_contention_reason()).min().flatten();
+    let is_uncontended = samples.iter().all(|it| it.traffic.contended == Some(0));
+    let is_untested = load.rate.is_some() && is_uncontended;
+    if is_untested {
+        observed += ". No purchase found the lock held. To test the lock, raise --rate or --work";
+    }
     match guarantee {
         _ if sold == 0 && is_clean => {
             part.unknown(claim, "a run that sells nothing proves nothing");
@@ -61,6 +80,7 @@ pub fn judge(part: &mut Part, lock: StrategyKey, load: &Load, samples: &[&Sample
         _ if no_contention.is_some() && is_clean => {
             part.unknown(claim, no_contention.unwrap_or_default());
         }
+        _ if is_untested && is_clean && lock.is_custom() => part.unknown(claim, observed),
         Guarantee::ExactWithinTtl if !is_clean && samples.iter().any(|it| it.ttl_violated > 0) => {
             let reason = "Locks expired although the work is shorter than the TTL. Raise --ttl";
             part.check(claim, format!("{observed}. {reason}"), false);
@@ -87,8 +107,7 @@ mod tests {
     fn uncontended_expiry_is_not_expected_to_oversell() {
         let [work, ttl, short, long] = [3_000, 2_000, 500, 2_500].map(Duration::from_millis);
         let promised = |duration, policies: &[RetryPolicy]| {
-            let load =
-                Load { buyers: 8, duration, work, ttl, base: short, cap: short, processes: 1 };
+            let load = Load { duration, work, ttl, ..Load::EXAMPLE };
             guarantee(StrategyId::Safe.into(), &load, policies)
         };
         assert_eq!(promised(short, &[RetryPolicy::None]), Guarantee::ExactWithinTtl);

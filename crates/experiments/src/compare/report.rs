@@ -10,7 +10,7 @@ use locklab_report::{
 };
 use locklab_shop::{measure::sample, strategy::Family, strategy_key::StrategyKey};
 
-const UNKNOWN: &str = "–";
+pub const UNKNOWN: &str = "–";
 
 /// The resolution of the servers' CPU time, in µs.
 const TICK_US: f64 = 10_000.0;
@@ -67,7 +67,8 @@ fn overview(part: &mut Part, mut best: Vec<CellSamples<'_>>) {
 fn title(strategies: usize, policies: &[RetryPolicy], load: &Load) -> String {
     let strategies = counted(strategies as u64, "strategy", "strategies");
     let fifo = fifo_note(policies);
-    format!("Comparison of {strategies}: {}. Figures are medians over runs{fifo}", load.describe())
+    let load = Load::describe(&[*load]);
+    format!("Comparison of {strategies}: {load}. Figures are medians over runs{fifo}")
 }
 
 /// The end of a title that explains `retry=fifo`, if it is one of these policies.
@@ -137,19 +138,27 @@ pub fn side_by_side(
 }
 
 /// Which combination sold most, among the strategies that guarantee no oversell and had none.
-pub fn answer(samples: &[Sample]) -> Option<String> {
-    let is_wrong = |it: &Sample| it.did.is_some_and(|outcome| !outcome.is_right());
-    let is_right = |of: &CellSamples<'_>| {
-        let mut own = samples.iter().filter(|it| it.cell.lock == of.cell.lock);
-        of.cell.lock.row().is_safe_on_many() && !own.any(is_wrong)
-    };
-    let right = contenders(samples).into_iter().filter(is_right);
+pub fn answer(samples: &[Sample], load: &Load) -> Option<String> {
+    let is_right = |of: &CellSamples<'_>| warning(of.cell.lock, samples).is_none();
+    let mut right = contenders(samples);
+    right.retain(is_right);
+    right.iter_mut().for_each(|of| of.samples.retain(|it| it.load == *load));
     let name = |of: &CellSamples<'_>| match of.retry() {
         Some(retry) => format!("`{}` with retry={retry}", of.lock()),
         None => format!("`{}`", of.lock()),
     };
-    let sold = right.map(|of| (name(&of), of.values(|it| it.sold_per_s)));
+    let sold = right.iter().map(|of| (name(of), of.values(|it| it.sold_per_s)));
     most(&sold.collect::<Vec<_>>())
+}
+
+/// What went wrong in a strategy's runs, or else whether it can oversell by design.
+pub fn warning<'a>(
+    lock: StrategyKey,
+    samples: impl IntoIterator<Item = &'a Sample>,
+) -> Option<&'static str> {
+    let worst = samples.into_iter().filter(|it| it.cell.lock == lock).filter_map(|it| it.did).max();
+    let failure = worst.filter(|outcome| !outcome.is_right()).map(LockOutcome::words);
+    failure.or((!lock.row().is_safe_on_many()).then_some("unsafe"))
 }
 
 /// Names the entry with the highest median throughput, if the lead is significant: its worst run
@@ -227,11 +236,8 @@ impl CellSamples<'_> {
         if self.retry().is_some() { self.cell.name() } else { self.lock().to_owned() }
     }
 
-    /// What went wrong in these runs, or else whether the strategy can oversell by design.
     fn warning(&self) -> Option<&'static str> {
-        let worst = self.samples.iter().filter_map(|it| it.did).max();
-        let failure = worst.filter(|outcome| !outcome.is_right()).map(LockOutcome::words);
-        failure.or((!self.cell.lock.row().is_safe_on_many()).then_some("unsafe"))
+        warning(self.cell.lock, self.samples.iter().copied())
     }
 
     /// A value of each run, if it is known.
@@ -270,7 +276,7 @@ impl CellSamples<'_> {
 }
 
 /// A number that is short enough for its column.
-fn format_number(number: f64) -> String {
+pub fn format_number(number: f64) -> String {
     match number {
         it if !it.is_finite() => UNKNOWN.to_owned(),
         it if it < 10.0 => format!("{it:.2}"),

@@ -36,6 +36,14 @@ pub fn silence() {
     IS_QUIET.store(true, Ordering::Relaxed);
 }
 
+/// Prints a line to standard error, unless `--quiet` is set.
+pub fn announce(message: &str) {
+    if !IS_QUIET.load(Ordering::Relaxed) {
+        // A write error only means that the reader has gone.
+        writeln!(io::stderr(), "locklab: {message}").ok();
+    }
+}
+
 /// A scenario's current step, for the web page of a race.
 #[derive(Debug, Clone, Default)]
 pub struct Doing {

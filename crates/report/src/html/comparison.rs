@@ -1,21 +1,28 @@
-//! The report of `locklab compare`: the winner, a ranking by throughput, and the folded rest.
+//! The report of `locklab compare`: the winner, a ranking by throughput or the charts of a sweep,
+//! and the folded rest.
 
 use maud::{Markup, html};
 
 use super::{
-    card,
+    TELEPHONE, card,
     parts::{fold, fold_all, header},
     tables::{cell, render_table},
     text::strategies,
     verdict,
 };
-use crate::{LockOutcome, Part, Report, Table, safety_result::is_unsafe};
+use crate::{LockOutcome, Part, Picture, Report, Table, safety_result::is_unsafe, svg};
+
+/// The width of a sweep's chart, in pixels. Two fit side by side.
+const CHART_WIDTH: i32 = 470;
 
 pub(super) fn render(report: &Report) -> Markup {
     let per_strategy: Vec<&Part> = report.parts.iter().filter(|part| part.is_detail).collect();
+    let comparison = report.part("comparison");
     html! {
         (verdict::card(report))
-        @if let Some(part) = report.part("comparison") {
+        @if let Some(part) = comparison.filter(|part| report.table(part, "sweep").is_some()) {
+            (sweep(report, part))
+        } @else if let Some(part) = comparison {
             section.part.panel {
                 (header(&part.title, part))
                 @if let Some(best) = report.table(part, "best") { (ranking(report, best)) }
@@ -27,6 +34,30 @@ pub(super) fn render(report: &Report) -> Markup {
             (fold("Charts", &html! { @for picture in &part.pictures { (card(picture)) } }))
         }
         (fold_all(&html! { "Checks of each strategy" }, &per_strategy))
+    }
+}
+
+fn sweep(report: &Report, part: &Part) -> Markup {
+    let table =
+        |id| html! { @if let Some(table) = report.table(part, id) { (render_table(table)) } };
+    html! {
+        section.part.panel.sweep {
+            (header(&part.title, part))
+            (table("capacity"))
+            div.sweep-charts {
+                @for picture in &part.pictures {
+                    @if let Picture::Lines(lines) = picture {
+                        figure {
+                            figcaption { (lines.title) " " small { "Whiskers show the range over runs." } }
+                            div.card.large { (svg::sweep(lines, CHART_WIDTH)) }
+                            div.card.small { (svg::sweep(lines, TELEPHONE)) }
+                        }
+                    }
+                }
+            }
+            (table("sweep"))
+            (table("settings"))
+        }
     }
 }
 

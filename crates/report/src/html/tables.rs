@@ -48,6 +48,7 @@ pub(super) fn render_table(table: &Table) -> Markup {
         (column > 0 && !has_texts && table.has_numbers(column)).then_some("number")
     };
     let classes: Vec<_> = (0..table.columns.len()).map(class).collect();
+    let shown = || table.columns.iter().enumerate().filter(|(column, _)| table.is_shown(*column));
     let names_strategies = cell(&table.columns, 0) == "strategy";
     html! {
         figure {
@@ -56,8 +57,8 @@ pub(super) fn render_table(table: &Table) -> Markup {
                 table class=[has_texts.then_some("texts")] {
                     thead {
                         tr {
-                            @for (head, class) in table.columns.iter().zip(&classes) {
-                                th scope="col" class=[class] { (head) }
+                            @for (column, head) in shown() {
+                                th scope="col" class=[classes[column]] { (head) }
                             }
                         }
                     }
@@ -68,7 +69,7 @@ pub(super) fn render_table(table: &Table) -> Markup {
                                     @if names_strategies { (strategies(cell(row, 0))) }
                                     @else { (linked(cell(row, 0))) }
                                 }
-                                @for (column, head) in table.columns.iter().enumerate().skip(1) {
+                                @for (column, head) in shown().skip(1) {
                                     td class=[classes[column]] data-label=[has_texts.then_some(head)] {
                                         (linked(cell(row, column)))
                                     }

@@ -15,7 +15,7 @@ use super::{
 use crate::{
     picture::{Curves, Group, Groups, TimeSeries},
     plural::counted,
-    summary::{short, sorted},
+    summary::{Summary, short, sorted},
 };
 
 /// The height of a chart, in pixels.
@@ -25,6 +25,10 @@ const HEIGHT: i32 = 380;
 pub const SMALL: i32 = 480;
 /// The height of such a chart, in pixels.
 const SMALL_HEIGHT: i32 = 170;
+/// The height of a chart of a sweep, in pixels.
+const SWEEP_HEIGHT: i32 = 300;
+/// Half the width of the ends of a whisker, in pixels.
+const WHISKER: i32 = 5;
 /// The room for a label of the time axis, in pixels.
 const TIME_LABEL: i32 = 52;
 /// How long the tick of a mark is, in pixels.
@@ -114,28 +118,56 @@ fn cumulative(group: &Group, range: &Range<f64>) -> Vec<(f64, f64)> {
 
 /// Draws one quantity against another.
 pub fn lines(lines: &Curves) -> Markup {
+    draw_lines(lines, (WIDTH, HEIGHT), Scale::from_zero)
+}
+
+/// Like [`lines`], at this width. Latencies under overload are far apart, so the vertical axis may
+/// be logarithmic.
+pub fn sweep(lines: &Curves, across: i32) -> Markup {
+    draw_lines(lines, (across, SWEEP_HEIGHT), Scale::of)
+}
+
+fn draw_lines(lines: &Curves, size: Point, vertical: fn((f64, f64)) -> Scale) -> Markup {
     let drawn = &lines.lines[..lines.lines.len().min(STROKES)];
     let is_drawable = |&(x, y): &(f64, f64)| x.is_finite() && y.is_finite();
     let all = || drawn.iter().flat_map(|line| &line.points).copied().filter(is_drawable);
     let spans = (scale::span(all().map(|it| it.0)), scale::span(all().map(|it| it.1)));
     let (Some(across), Some(up)) = spans else { return placeholder(&lines.title) };
     let across = if lines.in_ratios { Scale::of(across) } else { Scale::from_zero(across) };
-    let chart = Chart::new((WIDTH, HEIGHT), across, Scale::from_zero(up));
+    let chart = Chart::new(size, across, vertical(up));
     let strokes = drawn.iter().enumerate().map(|(number, line)| Stroke::new(number, &line.name));
     let names = strokes.clone().zip(drawn.iter().map(|line| line.name.clone()));
     let others = legend::others(lines.lines.len() - drawn.len(), "more line", "more lines");
-    let (legend, height) = legend::lines(names, others, (WIDTH, HEIGHT));
+    let (legend, height) = legend::lines(names, others, size);
     let shapes = html! {
         (chart.axes(lines.x, lines.y))
         @for (line, stroke) in drawn.iter().zip(strokes) {
             @let points: Vec<_> = line.points.iter().copied().filter(is_drawable).collect();
-            @let places = chart.places(&points);
-            @for place in &places { (dot(*place, 4, stroke.colour)) }
-            (stroke.through(&places))
+            (curve(&chart, &points, stroke))
         }
         (legend)
     };
-    picture(&lines.title, (WIDTH, height), None, &shapes)
+    picture(&lines.title, (size.0, height), None, &shapes)
+}
+
+/// A line through the median at each x, with a whisker over the range of the points there.
+fn curve(chart: &Chart, points: &[(f64, f64)], stroke: Stroke) -> Markup {
+    let columns = points.chunk_by(|one, other| one.0 == other.0).filter_map(|column| {
+        let Summary { least, median, most, .. } =
+            Summary::of(&Vec::from_iter(column.iter().map(|it| it.1)))?;
+        Some((chart.x.at(column[0].0), [least, median, most].map(|it| chart.y.at(it))))
+    });
+    let columns: Vec<(i32, [i32; 3])> = columns.collect();
+    html! {
+        @for &(x, [low, middle, high]) in &columns {
+            @if low != high {
+                @let end = |y: i32| [(x, y), (x - WHISKER, y), (x + WHISKER, y), (x, y)];
+                (line(&[end(low), end(high)].concat(), stroke.colour, 1, None))
+            }
+            (dot((x, middle), 4, stroke.colour))
+        }
+        (stroke.through(&Vec::from_iter(columns.iter().map(|&(x, [_, y, _])| (x, y)))))
+    }
 }
 
 /// Draws a time series at this width, with gaps where there is no data.
@@ -291,6 +323,15 @@ fn marks(chart: &Chart, marks: &[(f64, char)]) -> Markup {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn points_with_the_same_x_are_one_dot_with_a_whisker() {
+        let chart = Chart::new((224, 164), Scale::exactly(0.0..100.0), Scale::exactly(0.0..100.0));
+        let points = [(0.0, 10.0), (50.0, 20.0), (50.0, 30.0), (50.0, 90.0)];
+        let svg = curve(&chart, &points, Stroke::new(0, "")).into_string();
+        assert_eq!([svg.matches("<circle").count(), svg.matches("<polyline").count()], [2, 2]);
+        assert!(svg.contains("\"94,104 144,84\"") && svg.contains("144,94 144,24"), "{svg}");
+    }
 
     #[test]
     fn steps_go_up_from_nothing_to_all() {

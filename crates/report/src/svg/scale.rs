@@ -141,11 +141,15 @@ impl Axis {
         fewer.find(have_room).unwrap_or_default()
     }
 
+    fn title(&self, quantity: &str) -> String {
+        let logarithmic = if self.scale.is_logarithmic { ", logarithmic" } else { "" };
+        format!("{quantity}{logarithmic}")
+    }
+
     /// Draws the axis from left to right, at the height `bottom`. Its grid reaches up to `top`.
     pub fn across(&self, (top, bottom): (i32, i32), axis_title: &str) -> Markup {
         let (left, right) = self.pixels;
-        let logarithmic = if self.scale.is_logarithmic { ", logarithmic" } else { "" };
-        let axis_title = format!("{axis_title}{logarithmic}");
+        let axis_title = self.title(axis_title);
         html! {
             @for (value, label) in self.horizontal_ticks() {
                 @let x = self.at(value);
@@ -162,6 +166,7 @@ impl Axis {
     /// Draws the axis upwards, at the left. Its grid reaches to `right`.
     pub fn up(&self, (left, right): (i32, i32), axis_title: &str) -> Markup {
         let (bottom, top) = self.pixels;
+        let axis_title = self.title(axis_title);
         let x = left - 70;
         let y = (top + bottom) / 2;
         html! {

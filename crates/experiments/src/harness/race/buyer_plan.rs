@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use tokio::time::Duration;
 
 use locklab_locks::{fault::Fault, mistake::Mistake};
-use locklab_shop::{order::Order, strategy_key::StrategyKey};
+use locklab_shop::{order::Order, product::Product, strategy_key::StrategyKey};
 
 /// The plan of one buyer: what to do, and when.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -16,6 +16,8 @@ pub struct Plan {
     pub strategy: StrategyKey,
     /// What to buy, and how. Only the first purchase has the id of this order.
     pub order: Order,
+    /// If there are any, each purchase picks one of these at random, instead of the order's product.
+    pub products: Vec<Product>,
     pub faults: Vec<Fault>,
     pub mistake: Option<Mistake>,
     /// How long after the start the buyer begins.
@@ -29,10 +31,11 @@ pub struct Plan {
 impl Plan {
     /// A plan to buy once, at the start.
     pub fn new(buyer: u32, strategy: StrategyKey, order: Order) -> Self {
+        let products = Vec::new();
         let faults = Vec::new();
         let after = Duration::ZERO;
         let until = None;
-        Self { buyer, strategy, order, faults, mistake: None, after, until, leads: false }
+        Self { buyer, strategy, order, products, faults, mistake: None, after, until, leads: false }
     }
 
     /// The longest time that the plan may take, apart from delays by others.
@@ -68,7 +71,7 @@ pub fn spread(plans: Vec<Plan>, processes: u32) -> Vec<Vec<Plan>> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use locklab_shop::{product::Product, strategy::StrategyId};
+    use locklab_shop::strategy::StrategyId;
 
     fn plan(buyer: u32) -> Plan {
         Plan::new(

@@ -7,6 +7,7 @@ use std::{
     thread,
 };
 
+use rand::seq::IndexedRandom;
 use serde::{Deserialize, Serialize};
 use tokio::{
     sync::mpsc,
@@ -164,11 +165,15 @@ pub async fn buy(
     plan: Plan,
     start: Instant,
 ) -> Purchases {
-    let Plan { buyer, strategy, mut order, faults, mistake, after, until, .. } = plan;
+    let Plan { buyer, strategy, mut order, products, faults, mistake, after, until, .. } = plan;
     let deadline = start + until.unwrap_or_default();
     let mut purchases = Purchases::default();
     time::sleep_until(start + after).await;
+    let mut rng = order.patience.rng();
     loop {
+        if let Some(product) = products.choose(&mut rng) {
+            order.items[0].product = product.clone();
+        }
         order.faults = Faults::with_mistake(faults.clone(), mistake, Arc::clone(metrics));
         let began_ns = clock::now_ns();
         let (receipt, is_contended) = shop.execute(strategy, &order).await;

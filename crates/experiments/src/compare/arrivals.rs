@@ -1,0 +1,169 @@
+//! The load generator of `--rate`: an open model, in which clients arrive on a random schedule,
+//! however slow the responses are.
+
+use std::{io, sync::Arc};
+
+use rand::{RngExt, SeedableRng, rngs::SmallRng};
+use serde::Serialize;
+use tokio::{
+    task::{JoinError, JoinSet},
+    time::{Duration, Instant},
+};
+
+use super::benchmark_run::Load;
+use crate::{
+    Harness, ScenarioError,
+    harness::{
+        race::{Race, worker_pool::START_DELAY, worker_process::Purchases},
+        settings,
+    },
+};
+use locklab_locks::wait::precise_timer;
+use locklab_report::RunEntry;
+use locklab_shop::{
+    measure::{clock, sample},
+    order::{Order, receipt::Receipt},
+    outcome::Outcome,
+    product::Product,
+    shop::Shop,
+    strategy_key::StrategyKey,
+};
+
+/// How well the generator kept to its schedule.
+#[derive(Debug, Clone, Copy, Default, Serialize)]
+pub struct GeneratorLag {
+    /// How late purchases started, until one had to wait for `--max-in-flight`.
+    pub mean_ms: f64,
+    pub p99_ms: f64,
+    /// Whether one had to.
+    pub reached_max_in_flight: bool,
+    /// How many clients gave up before their purchase could start.
+    pub unsent: usize,
+}
+
+/// When each client arrives, and the index of its product.
+///
+/// Sorted uniform times are a Poisson process with a given number of arrivals. Fixing that number
+/// keeps a short run from offering another rate than the user asked for.
+fn schedule(load: &Load, rng: &mut SmallRng) -> Vec<(Duration, usize)> {
+    let arrival =
+        |_| (load.duration.mul_f64(rng.random()), rng.random_range(0..load.products as usize));
+    let mut arrivals: Vec<(Duration, usize)> = (0..load.arrivals()).map(arrival).collect();
+    arrivals.sort_unstable();
+    arrivals
+}
+
+/// Sends the arrivals of one run, and waits until each has bought or given up. An entry begins at
+/// its scheduled time, so a late start counts as latency.
+pub async fn run(
+    harness: &Harness,
+    load: &Load,
+    race: &Race,
+    products: &[Product],
+    seed: u64,
+) -> Result<(Purchases, GeneratorLag), ScenarioError> {
+    let mut rng = SmallRng::seed_from_u64(seed);
+    let arrivals = schedule(load, &mut rng);
+    settings::note(0, &race.order(&products[0]));
+    let mut purchases = Purchases::default();
+    let mut lags_ms = Vec::new();
+    let mut unsent = 0;
+    let mut record = |ended: Result<Ended, JoinError>| {
+        let Ended { entry, is_sent, is_contended, lag } = ended.map_err(io::Error::other)?;
+        purchases.entries.push(entry);
+        purchases.contended += usize::from(is_contended);
+        unsent += usize::from(!is_sent);
+        lags_ms.extend(lag.map(clock::millis));
+        Ok::<(), io::Error>(())
+    };
+    // Dropping the set aborts the purchases.
+    let mut pending = JoinSet::new();
+    let mut reached_max_in_flight = false;
+    let start_ns = clock::now_ns() + START_DELAY.as_nanos() as u64;
+    let start = Instant::now() + START_DELAY;
+    for (offset, product) in arrivals {
+        let mut order = race.order(&products[product]);
+        order.patience.seed = rng.random();
+        let due = start + offset;
+        if Instant::now() < due {
+            precise_timer::sleep_until(due).await;
+        }
+        while let Some(ended) = pending.try_join_next() {
+            record(ended)?;
+        }
+        if pending.len() >= harness.config.max_in_flight as usize {
+            reached_max_in_flight = true;
+            pending.join_next().await.map(&mut record).transpose()?;
+        }
+        let due_ns = start_ns + offset.as_nanos() as u64;
+        let client = Client { order, due, due_ns, is_held_back: reached_max_in_flight };
+        pending.spawn(client.purchase(Arc::clone(harness.lab.shop()), race.lock));
+    }
+    while let Some(ended) = pending.join_next().await {
+        record(ended)?;
+    }
+    purchases.entries.sort_by_key(|entry| entry.began_ns);
+    let mean_ms = sample::mean(&lags_ms);
+    let p99_ms = sample::quantile(&lags_ms, 0.99);
+    Ok((purchases, GeneratorLag { mean_ms, p99_ms, reached_max_in_flight, unsent }))
+}
+
+struct Client {
+    order: Order,
+    due: Instant,
+    /// The same time by the machine's clock.
+    due_ns: u64,
+    /// Whether pending purchases may have delayed its start.
+    is_held_back: bool,
+}
+
+struct Ended {
+    entry: RunEntry,
+    is_sent: bool,
+    is_contended: bool,
+    /// How late it started, unless it was held back.
+    lag: Option<Duration>,
+}
+
+impl Client {
+    async fn purchase(self, shop: Arc<Shop>, lock: StrategyKey) -> Ended {
+        let Self { mut order, due, due_ns, is_held_back } = self;
+        let lag = due.elapsed();
+        // The wait counts from the scheduled time, which bounds the run.
+        order.patience.wait = order.patience.wait.saturating_sub(lag);
+        let is_sent = !order.patience.wait.is_zero();
+        let (receipt, is_contended) = match is_sent {
+            true => shop.execute(lock, &order).await,
+            false => (Receipt { outcome: Outcome::Busy, ..Receipt::blank(1) }, None),
+        };
+        Ended {
+            entry: RunEntry::new(0, &order, &receipt, due_ns, clock::now_ns()),
+            is_sent,
+            is_contended: is_contended == Some(true),
+            lag: (!is_held_back).then_some(lag),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn gaps_are_exponential_and_products_are_independent() {
+        let load = Load { rate: Some(4_000.0), products: 4, ..Load::EXAMPLE };
+        let arrivals = schedule(&load, &mut SmallRng::seed_from_u64(7));
+        assert_eq!(arrivals.len(), 12_000);
+        let gaps: Vec<f64> =
+            arrivals.windows(2).map(|it| (it[1].0 - it[0].0).as_secs_f64() * 4_000.0).collect();
+        let repeats = arrivals.windows(2).filter(|it| it[0].1 == it[1].1).count();
+        for (measured, expected) in [
+            (sample::mean(&gaps), 1.0),
+            (sample::deviation(&gaps), 1.0),
+            (sample::median(&gaps), 2_f64.ln()),
+            (repeats as f64 / 12_000.0, 0.25),
+        ] {
+            assert!((measured / expected - 1.0).abs() < 0.06, "{measured}, not {expected}");
+        }
+    }
+}

@@ -1,0 +1,206 @@
+//! Turns the flags into the loads of a comparison, and chooses the defaults of a sweep.
+
+use tokio::time::Duration;
+
+use super::benchmark_run::Load;
+use crate::{Harness, ScenarioError};
+use locklab_cli::{CompareArgs, CompareOptions};
+use locklab_locks::wait::RetryPolicy;
+use locklab_report::counted;
+use locklab_shop::{measure::clock::millis, product::Product, strategy_key::StrategyKey};
+
+/// How many purchases the runs of one value should have in all, so that ten are above the p99.
+const PURCHASES_FOR_P99: f64 = 1_000.0;
+/// A run should last this many times the work, or a queue that is still filling looks overloaded.
+const WORKS_PER_RUN: f64 = 200.0;
+/// The shortest and the longest default duration, in seconds.
+const DURATIONS: [f64; 2] = [4.0, 20.0];
+/// The most arrivals of a run. Each is kept in memory.
+const ARRIVALS_MAX: usize = 500_000;
+/// Enough clients to open every connection of a default pool.
+const WARM_UP_CLIENTS: u32 = 20;
+const WARM_UP_WORK_MAX: Duration = Duration::from_millis(10);
+
+/// The flag whose values a sweep measures.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Axis {
+    Rate,
+    Concurrency,
+    Work,
+}
+
+impl Axis {
+    pub fn value(self, load: &Load) -> f64 {
+        match self {
+            Self::Rate => load.rate.unwrap_or_default(),
+            Self::Concurrency => load.buyers.into(),
+            Self::Work => millis(load.work),
+        }
+    }
+
+    /// The value with its unit, for a sentence.
+    pub fn words(self, load: &Load) -> String {
+        match self {
+            Self::Rate => format!("{}/s", self.value(load)),
+            Self::Concurrency => counted(load.buyers.into(), "client", "clients"),
+            Self::Work => match load.rate {
+                Some(rate) => format!("{rate}/s and {:?} of work", load.work),
+                None => format!("{:?} of work", load.work),
+            },
+        }
+    }
+
+    /// The heading of a column of values.
+    pub fn heading(self) -> &'static str {
+        match self {
+            Self::Rate => "rate",
+            Self::Concurrency => "clients",
+            Self::Work => "work ms",
+        }
+    }
+
+    /// The title of a chart's axis.
+    pub fn label(self) -> &'static str {
+        match self {
+            Self::Rate => "arrivals per second",
+            Self::Concurrency => "clients",
+            Self::Work => "work, ms",
+        }
+    }
+}
+
+/// Loads that differ in one flag. `--rate` with one value is a sweep too.
+pub struct Sweep {
+    pub axis: Axis,
+    /// In ascending order of their values.
+    pub loads: Vec<Load>,
+}
+
+impl Sweep {
+    /// How long the sweep takes if each load is run this often, in words.
+    pub fn estimate(&self, runs: u32) -> String {
+        let seconds = (self.loads.iter().map(|it| it.duration).sum::<Duration>() * runs).as_secs();
+        let time = match seconds {
+            0..100 => format!("{} s", seconds.max(1)),
+            _ => format!("{} min", seconds.div_ceil(60)),
+        };
+        let runs = counted(u64::from(runs) * self.loads.len() as u64, "run", "runs");
+        format!("{runs} will take about {time}, or up to twice as long under overload")
+    }
+}
+
+/// The heaviest load that the flags ask for, and the sweep if there is one.
+pub fn read(
+    args: &CompareArgs,
+    options: &CompareOptions,
+) -> Result<(Load, Option<Sweep>), ScenarioError> {
+    let CompareOptions { rates, concurrencies, works, .. } = options;
+    check_flags(args, options)?;
+    let load = Load {
+        buyers: args.concurrency,
+        rate: rates.first().copied(),
+        products: options.products.unwrap_or(1),
+        duration: args.duration,
+        work: args.delay,
+        ttl: args.ttl,
+        base: args.base,
+        cap: args.cap,
+        processes: args.processes,
+    };
+    let (axis, mut loads): (Axis, Vec<Load>) = if works.len() > 1 {
+        (Axis::Work, works.iter().map(|&work| Load { work, ..load }).collect())
+    } else if concurrencies.len() > 1 {
+        (Axis::Concurrency, concurrencies.iter().map(|&buyers| Load { buyers, ..load }).collect())
+    } else if !rates.is_empty() {
+        (Axis::Rate, rates.iter().map(|&rate| Load { rate: Some(rate), ..load }).collect())
+    } else {
+        return Ok((load, None));
+    };
+    loads.sort_by(|one, other| axis.value(one).total_cmp(&axis.value(other)));
+    loads.dedup();
+    for load in &mut loads {
+        if !options.has_duration {
+            load.duration = default_duration(load, args.runs);
+        }
+        check_arrivals(load)?;
+    }
+    Ok((loads[loads.len() - 1], Some(Sweep { axis, loads })))
+}
+
+fn check_flags(args: &CompareArgs, options: &CompareOptions) -> Result<(), String> {
+    let CompareOptions { rates, concurrencies, works, .. } = options;
+    let is_open = !rates.is_empty();
+    let closed_max = CompareOptions::CLOSED_DURATION_MAX;
+    let problem = if is_open && !concurrencies.is_empty() {
+        "--rate and --concurrency cannot be combined. Use --rate for clients that arrive at random \
+         times, or --concurrency for clients that purchase in a loop"
+    } else if is_open && args.processes > 1 {
+        "--rate does not support --processes, because one process sends all arrivals. Remove \
+         --processes, or use --concurrency instead of --rate"
+    } else if works.len() > 1 && rates.len() + concurrencies.len() > 1 {
+        "only one of --rate, --concurrency and --work can be a list. Give the others one value"
+    } else if !is_open && args.duration > closed_max {
+        return Err(format!("--duration can be at most {closed_max:?} without --rate"));
+    } else {
+        return Ok(());
+    };
+    Err(problem.to_owned())
+}
+
+fn check_arrivals(load: &Load) -> Result<(), String> {
+    let Load { rate: Some(rate), duration, .. } = load else { return Ok(()) };
+    let run = format!("a run of {duration:?} at --rate={rate}");
+    match load.arrivals() {
+        0 => Err(format!("{run} has no arrival. Raise --duration or --rate")),
+        1..=ARRIVALS_MAX => Ok(()),
+        count => Err(format!(
+            "{run} has {count} arrivals, but the limit is {ARRIVALS_MAX}. Lower --duration or --rate"
+        )),
+    }
+}
+
+/// A duration that is long enough for a p99, and for a backlog to show.
+fn default_duration(load: &Load, runs: u32) -> Duration {
+    let work = load.work.as_secs_f64();
+    // Clients in a loop take turns at a lock.
+    let interval = load.rate.map_or(work, f64::recip);
+    let seconds = (PURCHASES_FOR_P99 * interval / f64::from(runs)).max(WORKS_PER_RUN * work);
+    Duration::from_secs_f64(seconds.ceil().clamp(DURATIONS[0], DURATIONS[1]))
+}
+
+/// The load that opens the connections which the heaviest load of a sweep needs.
+pub fn warm_up_load(load: Load) -> Load {
+    let buyers = load.buyers.max(WARM_UP_CLIENTS);
+    Load { buyers, work: load.work.min(WARM_UP_WORK_MAX), ..load }
+}
+
+/// The default policy of a sweep: `notify` if the lock can wake its waiters, or else `jitter`.
+pub async fn waiting_policy(harness: &Harness, lock: StrategyKey) -> RetryPolicy {
+    let manager = harness.lab.shop().lock_manager_of(lock);
+    let Some(lock) = manager.map(|it| it.lock()) else { return RetryPolicy::Jitter };
+    // A subscription that fails shows that the lock has them.
+    match lock.has_queue() || !matches!(lock.subscribe(&Product::default()).await, Ok(None)) {
+        true => RetryPolicy::Notify,
+        false => RetryPolicy::Jitter,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn default_duration_follows_the_rate_and_the_work() {
+        for (rate, work_ms, runs, seconds) in [
+            (Some(800.0), 8, 3, 4),
+            (Some(40.0), 20, 3, 9),
+            (Some(40.0), 20, 1, 20),
+            (Some(800.0), 50, 3, 10),
+            (None, 0, 3, 4),
+            (None, 25, 3, 9),
+        ] {
+            let load = Load { rate, work: Duration::from_millis(work_ms), ..Load::EXAMPLE };
+            assert_eq!(default_duration(&load, runs), Duration::from_secs(seconds), "{load:?}");
+        }
+    }
+}
