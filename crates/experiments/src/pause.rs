@@ -10,7 +10,7 @@ use serde_json::json;
 use tokio::time::Duration;
 
 use super::{
-    AGAIN, FinalState, Harness, RunContext, ScenarioError, StallMonitor,
+    FinalState, Harness, RunContext, ScenarioError, StallMonitor,
     harness::{
         final_state::describe_outcome,
         holder_process::{self, Holder},
@@ -21,15 +21,8 @@ use super::{
 use locklab_cli::PauseArgs;
 use locklab_locks::step::Step;
 use locklab_report::{Part, Picture, Report, Run, RunEntry, counted, timeline::Mark};
-use locklab_shop::{
-    order::Order, outcome::Outcome, product::Product, strategy::Expected, strategy_key::StrategyKey,
-};
+use locklab_shop::{order::Order, outcome::Outcome, strategy::Expected, strategy_key::StrategyKey};
 
-/// How long the holder waits before its write for its process to be stopped.
-const PAUSE_DURATION: Duration = Duration::from_secs(2);
-/// The most attempts to stop a holder during its pause. Only a signal that was measured to be late
-/// causes another attempt.
-const STOPS_MAX: u32 = 3;
 /// The other buyer's retry delay.
 const BASE: Duration = Duration::from_millis(20);
 /// How much longer than the TTL the other buyer waits, because sessions expire late.
@@ -110,7 +103,12 @@ pub async fn stop(
     part: &mut Part,
 ) -> Result<Run, ScenarioError> {
     let monitor = StallMonitor::start();
-    let (product, mut stale, stopped_ns) = stopped(harness, ttl, lock).await?;
+    let step = holder_process::first_supported_step(lock, &[Step::Write, Step::Take])
+        .unwrap_or(Step::Write);
+    let product = harness.create_product("pause", lock, 1).await?;
+    let plan = Plan::new(0, lock, Order { ttl, ..Order::of(lock.stand_in(), product.clone()) });
+    let mut stale = Holder::start(harness, plan, step).await?;
+    let stopped_ns = stale.signal(Signal::SIGSTOP)?;
     // The other buyer's work is long enough to be seen in the picture, and shorter than its lease.
     let delay = ttl / 4;
     let retry = holder_process::fixed_retry(BASE, ttl + SLACK);
@@ -133,28 +131,6 @@ pub async fn stop(
     final_state.show(part, conditions);
     let run = final_state.run(vec![stale, other]);
     Ok(Run { run: number, processes: 2, retry: "fixed", ..run })
-}
-
-/// Starts a holder for the only unit of a new product, and stops its process during the pause.
-/// Returns the product, the holder, and the time of the stop.
-async fn stopped(
-    harness: &Harness,
-    ttl: Duration,
-    lock: StrategyKey,
-) -> Result<(Product, Holder, u64), ScenarioError> {
-    let step = holder_process::first_supported_step(lock, &[Step::Write, Step::Take])
-        .unwrap_or(Step::Write);
-    for _ in 0..STOPS_MAX {
-        let product = harness.create_product("pause", lock, 1).await?;
-        let plan = Plan::new(0, lock, Order { ttl, ..Order::of(lock.stand_in(), product.clone()) });
-        let mut stale = Holder::start(harness, plan, step, PAUSE_DURATION).await?;
-        let stopped_ns = stale.signal(Signal::SIGSTOP)?;
-        if stopped_ns < stale.began_ns + PAUSE_DURATION.as_nanos() as u64 {
-            return Ok((product, stale, stopped_ns));
-        }
-    }
-    let reason = format!("the first buyer may have written before it was paused; {AGAIN}");
-    Err(ScenarioError::NotMeasured(reason))
 }
 
 /// A timeline of who held the lock, with what was done to the stale holder.

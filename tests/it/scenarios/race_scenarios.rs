@@ -396,6 +396,16 @@ async fn stale_holder_writes_unless_fenced() {
     }
 }
 
+/// The holder needs seconds to connect and to reach its write.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn distant_holder_is_paused_before_its_write() {
+    let flags = ["pause", "--lock=safe-postgres", "--latency=80ms", "--ttl=3s", "--json"];
+    let (code, report) = read(&measured(command(&flags)).await);
+    assert_eq!((code, &report["runs"][0]["units_oversold"]), (0, &1.into()), "{report:#}");
+}
+
 #[tokio::test]
 async fn retry_policies_are_compared() {
     let flags = ["retry", "--concurrency=8", "--stock=4", "--max-retries=4", "--runs=2"];

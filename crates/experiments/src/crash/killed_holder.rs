@@ -18,7 +18,7 @@ use crate::{
         schedule::Schedule,
     },
 };
-use locklab_locks::{fault::PAUSE_MAX, step::Step, wait::RetryOptions};
+use locklab_locks::{step::Step, wait::RetryOptions};
 use locklab_report::{
     Part, Picture, RunEntry, counted,
     timeline::{EXPIRY, Lane, Mark, Shade},
@@ -55,7 +55,7 @@ pub async fn kill(
     victim.order.patience = RetryOptions::default();
     let victim_id = victim.order.id.as_str().to_owned();
     let monitor = StallMonitor::start();
-    let mut victim = Holder::start(harness, victim, step, PAUSE_MAX).await?;
+    let mut victim = Holder::start(harness, victim, step).await?;
     let before = holder_process::buy(harness, plan(1, Duration::ZERO)).await?;
     let killed_ns = victim.signal(Signal::SIGKILL)?;
     let at_once = holder_process::buy(harness, plan(2, Duration::ZERO)).await?;

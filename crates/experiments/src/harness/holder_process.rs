@@ -11,7 +11,7 @@ use super::race::{
 };
 use crate::{Harness, ScenarioError, harness::settings};
 use locklab_locks::{
-    fault::{Action, Fault},
+    fault::{Action, Fault, PAUSE_MAX},
     step::Step,
     wait::{RetryOptions, RetryPolicy},
 };
@@ -26,14 +26,14 @@ pub struct Holder {
 }
 
 impl Holder {
-    /// Starts the process, and waits until its buyer pauses at `step`, for at most `length`.
+    /// Starts the process, and waits until its buyer pauses at `step`. It stays there until it is
+    /// resumed, however long it took to get there.
     pub async fn start(
         harness: &Harness,
         mut plan: Plan,
         step: Step,
-        length: Duration,
     ) -> Result<Self, ScenarioError> {
-        plan.faults.push(Fault { action: Action::Pause(length), step });
+        plan.faults.push(Fault { action: Action::Pause(PAUSE_MAX), step });
         let is_custom = plan.strategy.is_custom();
         let mut processes = WorkerPool::start(harness, vec![vec![plan]]).await?;
         let began_ns = clock::now_ns();

@@ -16,7 +16,7 @@ use crate::{
         race::buyer_plan::Plan,
     },
 };
-use locklab_locks::{fault::PAUSE_MAX, step::Step};
+use locklab_locks::step::Step;
 use locklab_report::{Part, Picture, Run, RunEntry, timeline::Shade};
 use locklab_shop::{order::Order, outcome::Outcome};
 
@@ -73,11 +73,11 @@ async fn interleave(trial: Trial<'_>) -> Result<Observed, ScenarioError> {
         ScenarioError::NotMeasured(format!("the {buyer} lost its lock before its write. {excuse}"))
     };
     let plan = Plan::new(0, lock, order(ttl, SLACK));
-    let mut first = Holder::start(harness, plan, Step::Release, PAUSE_MAX).await?;
+    let mut first = Holder::start(harness, plan, Step::Release).await?;
     // The signal also stops the renewals of `watchdog`.
     let stopped_ns = first.signal(Signal::SIGSTOP)?;
     let plan = Plan::new(1, lock, order(LONG_TTL, ttl + SLACK));
-    let mut second = Holder::start(harness, plan, Step::Write, PAUSE_MAX).await?;
+    let mut second = Holder::start(harness, plan, Step::Write).await?;
     time::sleep(GAP).await;
 
     let was_held = trial.holder().await?.is_some();

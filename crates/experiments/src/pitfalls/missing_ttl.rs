@@ -14,7 +14,7 @@ use crate::{
         race::buyer_plan::Plan,
     },
 };
-use locklab_locks::{fault::PAUSE_MAX, lock::holders::Expiry, step::Step};
+use locklab_locks::{lock::holders::Expiry, step::Step};
 use locklab_report::{
     Part, Picture, RunEntry, Timeline,
     timeline::{EXPIRY, Lane, Shade, Span},
@@ -32,7 +32,7 @@ pub(super) async fn run(trial: Trial<'_>, part: &mut Part) -> Result<(), Scenari
         .unwrap_or(Step::AfterAcquire);
     let plan = Plan::new(0, lock, Order { ttl, ..order() });
     let first_id = plan.order.id.as_str().to_owned();
-    let mut first = Holder::start(harness, plan, step, PAUSE_MAX).await?;
+    let mut first = Holder::start(harness, plan, step).await?;
     let killed_ns = first.signal(Signal::SIGKILL)?;
     first.end().await?;
 
