@@ -34,6 +34,9 @@ use locklab_shop::{outcome::Outcome, strategy::Family, strategy_key::StrategyKey
 
 const SKIP_ROW_LOCK: Fault = Fault { action: Action::Skip, step: Step::LockRow };
 
+/// The most purchases of a race that a terminal lists, so that the report fits a screen.
+const ENTRIES_MAX: usize = 6;
+
 /// For each run so far, the share of its purchases that were contended. `None` under a strategy
 /// that makes no purchase wait.
 type Contention = RefCell<Vec<Option<f64>>>;
@@ -177,14 +180,14 @@ async fn sell(
     (part, runs)
 }
 
-/// Writes the result of each purchase to standard error.
+/// Writes the results of the first purchases to standard error.
 fn print_entries(entries: &[RunEntry], names: &BuyerNames) {
     let mut named: Vec<(&String, &RunEntry)> =
         entries.iter().filter_map(|entry| Some((names.get(&entry.order_id)?, entry))).collect();
     // "buyer 9" comes before "buyer 10".
     named.sort_by_key(|(name, _)| (name.len(), *name));
     let mut err = io::stderr().lock();
-    for (name, entry) in named {
+    for (name, entry) in named.iter().take(ENTRIES_MAX) {
         let outcome = <&str>::from(entry.outcome);
         // A buyer who did not get the lock has read no stock.
         let stock = match (entry.stock_before, entry.stock_after) {
@@ -194,6 +197,9 @@ fn print_entries(entries: &[RunEntry], names: &BuyerNames) {
         let ms = entry.duration_ms;
         // An error only means that the output is closed.
         writeln!(err, "  {name:<9} {outcome:<11} {stock:<15} {ms:.1} ms").ok();
+    }
+    if let more @ 1.. = named.len().saturating_sub(ENTRIES_MAX) {
+        writeln!(err, "  and {more} more, which --json and --html list").ok();
     }
 }
 

@@ -283,8 +283,7 @@ async fn the_lessons_of_the_readme_give_their_results() {
         let results = Vec::from_iter(row.split("**").skip(1).step_by(2).map(str::to_lowercase));
         let has_results = !results.is_empty() && results.iter().all(|it| verdict.contains(it));
         assert!(has_results, "{row}\n{printed}");
-        // Only `oversell` treats its oversell as a failure.
-        assert_eq!(exit_code(&printed).is_some(), row.contains("--lock=none"), "{row}\n{printed}");
+        assert_eq!(exit_code(&printed), None, "{row}\n{printed}");
     }
 }
 

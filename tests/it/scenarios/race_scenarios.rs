@@ -407,6 +407,14 @@ async fn distant_holder_is_paused_before_its_write() {
 }
 
 #[tokio::test]
+async fn race_of_many_buyers_fits_a_screen() {
+    let (_, output) = run(&["oversell", "--lock=none", "--expect=oversell"]).await;
+    let printed = text(&[output.stderr, output.stdout].concat());
+    assert!(printed.contains("and 44 more, which --json"), "{printed}");
+    assert!(printed.lines().filter(|it| !it.starts_with("locklab: ")).count() <= 60, "{printed}");
+}
+
+#[tokio::test]
 async fn retry_policies_are_compared() {
     let flags = ["retry", "--concurrency=8", "--stock=4", "--max-retries=4", "--runs=2"];
     let report =
