@@ -220,15 +220,18 @@ fn inconclusive_reason(
     let all_sold = entries.iter().all(|entry| entry.success);
     let has_ttl_violation = entries.iter().any(|entry| entry.ttl_violated);
     match (args.mitigate, DeadlockBreaker::of(lock)) {
-        (true, DeadlockBreaker::Lease) if !is_cycle && (!all_sold || has_ttl_violation) => {
+        (true, DeadlockBreaker::Lease) if !is_cycle && has_ttl_violation => {
             Some("Locks expired before the work finished. Raise --ttl")
+        }
+        (true, DeadlockBreaker::Lease) if !is_cycle && !all_sold => {
+            Some("No deadlock formed, but not every process bought. To wait longer, raise --ttl")
         }
         (false, DeadlockBreaker::Lease) if !is_cycle => Some(
             "No deadlock formed, because the processes never held their first locks at the same \
              time. Raise --ttl",
         ),
         (false, DeadlockBreaker::Database) if all_sold && rolled_back(entries) == 0 => {
-            Some("The transactions did not overlap")
+            Some("Every transaction committed, so no deadlock formed")
         }
         _ => None,
     }

@@ -38,9 +38,12 @@ pub enum ScenarioError {
 
 fn fix(error: &BackendError) -> &'static str {
     match error {
-        BackendError::Contended { .. } => "Run the command again",
         // The server may be embedded, and then there is no URL to change.
-        _ => "If the server is your own, check that it is running. Then run the command again",
+        _ if error.is_outage() => {
+            "If the server is your own, check that it is running. Then run the command again"
+        }
+        BackendError::Refused { .. } => "Fix what the server reports, and run the command again",
+        _ => "Run the command again",
     }
 }
 
@@ -91,6 +94,24 @@ impl ScenarioError {
             Self::Lab(error) if error.is_usage() => EXIT_USAGE,
             Self::Usage(_) => EXIT_USAGE,
             _ => EXIT_NOT_MEASURED,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_an_outage_suggests_that_the_server_is_down() {
+        let backend = "redis";
+        for (error, is_suggested) in [
+            (BackendError::Unavailable { backend, cause: "connection refused".into() }, true),
+            (BackendError::Refused { backend, cause: "out of memory".into() }, false),
+            (BackendError::Undone { backend, cause: "deadlock".into() }, false),
+        ] {
+            let text = ScenarioError::Backend(error).to_string();
+            assert_eq!(text.contains("check that it is running"), is_suggested, "{text}");
         }
     }
 }

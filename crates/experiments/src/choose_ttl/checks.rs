@@ -214,8 +214,8 @@ pub fn caveat(samples: &Samples, candidates: &[Candidate]) -> Option<String> {
     is_more.then(|| {
         let Proportion { k, n } = outlasted;
         format!(
-            " However, {k} of {n} test purchases exceeded {ttl:?}. On this machine, the lock and \
-             the data store add more latency than your samples include. Use a longer TTL."
+            " However, {k} of {n} test purchases exceeded {ttl:?}. That is more than your samples \
+             predict. Use a longer TTL."
         )
     })
 }

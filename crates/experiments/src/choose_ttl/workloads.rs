@@ -87,9 +87,7 @@ async fn buy(
             Outcome::SoldOut => return Ok(purchases),
             Outcome::Unavailable | Outcome::Error => {
                 let reason = receipt.error().unwrap_or_default();
-                let text =
-                    format!("a purchase failed: {reason}. Check that the backend is running");
-                return Err(ScenarioError::NotMeasured(text));
+                return Err(ScenarioError::NotMeasured(format!("a purchase failed: {reason}")));
             }
             outcome => purchases.push(TimedPurchase {
                 work_ms: millis(work),

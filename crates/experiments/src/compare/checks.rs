@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use super::benchmark_run::{Cell, Load, Sample};
 use crate::harness::expected_result::{
-    Guarantee, NO_RACE, missing_sales, most_demanding_policy, record_undecided,
+    EXPIRED, Guarantee, NO_RACE, missing_sales, most_demanding_policy, record_undecided,
 };
 use locklab_locks::wait::RetryPolicy;
 use locklab_report::Part;
@@ -65,6 +65,7 @@ pub fn judge(part: &mut Part, lock: StrategyKey, load: &Load, samples: &[&Sample
         );
     }
     let is_clean = not_ok == 0 && lost == 0 && oversold == 0;
+    let is_explained_by_expiry = samples.iter().all(|it| it.ok || it.ttl_violated > 0);
     // `None` if clients contend under any of the retry policies.
     let no_contention =
         samples.iter().map(|it| load.race(it.cell).no_contention_reason()).min().flatten();
@@ -81,9 +82,8 @@ pub fn judge(part: &mut Part, lock: StrategyKey, load: &Load, samples: &[&Sample
             part.unknown(claim, no_contention.unwrap_or_default());
         }
         _ if is_untested && is_clean && lock.is_custom() => part.unknown(claim, observed),
-        Guarantee::ExactWithinTtl if !is_clean && samples.iter().any(|it| it.ttl_violated > 0) => {
-            let reason = "Locks expired although the work is shorter than the TTL. Raise --ttl";
-            part.check(claim, format!("{observed}. {reason}"), false);
+        Guarantee::ExactWithinTtl if !is_clean && is_explained_by_expiry => {
+            part.check(claim, format!("{observed}. {EXPIRED}"), false);
         }
         Guarantee::Exact | Guarantee::ExactWithinTtl => part.check(claim, observed, is_clean),
         Guarantee::Oversell if is_clean => part.unknown(claim, format!("{observed}. {NO_RACE}")),

@@ -167,8 +167,8 @@ fn most(sold: &[(String, Vec<f64>)]) -> Option<String> {
     let known = sold.iter().filter_map(|(name, runs)| Some((name, Summary::of(runs)?)));
     let known: Vec<(&String, Summary)> = known.collect();
     if !known.is_empty() && known.iter().all(|(_, it)| it.most == 0.0) {
-        let reason = "no sale completed within --duration. Set --duration higher than the time that \
-            one sale takes";
+        let reason = "no sale completed within --duration. Unless the checks report errors, \
+            raise --duration";
         return Some(format!("No winner: {reason}."));
     }
     let best = known.iter().max_by(|one, other| one.1.median.total_cmp(&other.1.median));

@@ -12,6 +12,9 @@ use locklab_shop::{
 /// Why a run is inconclusive if a strategy that is known to oversell did not.
 pub const NO_RACE: &str = "The expected race condition did not occur. Raise --work";
 
+/// Why a check failed, if every run that failed it had a TTL violation.
+pub const EXPIRED: &str = "Locks expired before their purchases ended. Raise --ttl";
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Guarantee {
     /// No oversell, in every run.
@@ -190,8 +193,7 @@ pub fn judge(part: &mut Part, guarantee: Guarantee, race: &Race, runs: &[Run]) {
         Guarantee::ExactWithinTtl
             if runs.iter().all(|run| is_exact(run) || has_ttl_violation(run)) =>
         {
-            let reason = "Locks expired although the work is shorter than the TTL. Raise --ttl";
-            part.check(claim, format!("{observed}. {reason}"), false);
+            part.check(claim, format!("{observed}. {EXPIRED}"), false);
         }
         // The user may have asked for more than the lock promises.
         Guarantee::Exact if Guarantee::listed(race) == Guarantee::Oversell => {

@@ -94,7 +94,7 @@ async fn interleave(trial: Trial<'_>) -> Result<Observed, ScenarioError> {
         return Err(not_measured(FIRST, ttl, "Raise --ttl"));
     }
     if !was_held || second.hold_ms >= lock.row().validity(LONG_TTL).as_secs_f64() * 1e3 {
-        return Err(not_measured(SECOND, LONG_TTL, &format!("Redis may be slow; {AGAIN}")));
+        return Err(not_measured(SECOND, LONG_TTL, &format!("Its TTL was {LONG_TTL:?}; {AGAIN}")));
     }
     Ok(Observed { entries: [first, second, third], stopped_ns, resumed_ns, is_deleted })
 }

@@ -31,6 +31,8 @@ pub fn of(raced: &StrategyRace<'_>, outcome: LockOutcome) -> &'static str {
             "One buyer's lock expired, and the next buyer got a higher fencing token. The late \
              write had the older token, so it was rejected.",
         ),
+        // These scenarios stage an order of events, which only their checks confirm.
+        LockOutcome::SoldExactly if raced.scenario != "oversell" && !raced.part.is_met() => None,
         LockOutcome::SoldExactly => retry_policy(raced).or_else(|| Some(success(raced))),
         LockOutcome::RefusedLateWrite | LockOutcome::SoldWrongly => None,
     };
@@ -159,7 +161,7 @@ fn success(raced: &StrategyRace<'_>) -> &'static str {
             buyer waited, and found the product sold out.";
     }
     if raced.gave_up() > 0 {
-        return "Buyers found the lock held and gave up, so some stock was left unsold.";
+        return "Some buyers gave up without getting the lock, so stock was left unsold.";
     }
     if raced.skips_row_lock() {
         return "By chance, no sale was overwritten in this run. Without a row lock, the next run \
