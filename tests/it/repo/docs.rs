@@ -267,6 +267,34 @@ async fn failover() {
     check("failover.md").await;
 }
 
+/// The guide's figures need minutes on an idle machine, so only `make docs` measures them. Otherwise,
+/// short runs show that its command still prints its tables.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn capacity() {
+    let _cpu = reserve(Share::Core).await;
+    let page = read("docs/capacity.md");
+    let block = |fence: &str| page.split_once(fence).unwrap().1.split("```").next().unwrap();
+    let (line, documented) = (block("```sh\n"), block("```text\n"));
+    assert!(read("README.md").contains(line), "the README has another command");
+    let binary = std::env::var(WRITE).ok();
+    let short = if binary.is_some() { "" } else { "--runs=1 --duration=200ms" };
+    let command =
+        format!("$ {} {short}", line.replace('\\', "").replace("--html=capacity.html", ""));
+    let image = Some("images/capacity.svg".to_owned());
+    let example = Example { command, printed: String::new(), image };
+    let printed = run_with_image(&example, binary.as_deref()).await;
+    let (results, _) = printed.split_once("\n  Settings\n").unwrap();
+    if binary.is_some() {
+        let page = page.replace(&format!("```text\n{documented}"), &format!("```text\n{results}"));
+        return fs::write(format!("{DOCS}/capacity.md"), page).unwrap();
+    }
+    for heading in ["  Capacity (", "  Results at each value", "  strategy "] {
+        assert!(documented.contains(heading) && results.contains(heading), "{heading}\n{results}");
+    }
+}
+
 /// The bold words of each result are in the verdict that its command prints.
 #[tokio::test]
 #[ignore = "slow"]
