@@ -2,7 +2,9 @@
 
 use std::fmt::{self, Display};
 
-use comfy_table::{CellAlignment, ContentArrangement, LineStyle, TableStyle};
+use comfy_table::{
+    CellAlignment, ColumnConstraint, ContentArrangement, LineStyle, TableStyle, Width,
+};
 use serde::Serialize;
 
 use super::{
@@ -59,6 +61,12 @@ impl Display for Table {
             }
             for (shown, &column) in table.column_iter_mut().zip(&columns) {
                 shown.set_padding((0, 1));
+                if column == 0 {
+                    // Other cells wrap before the name of a row is broken.
+                    let name = self.word_width(0).min(width / 3) + 1;
+                    shown
+                        .set_constraint(ColumnConstraint::LowerBoundary(Width::Fixed(name as u16)));
+                }
                 if self.has_numbers(column) {
                     shown.set_cell_alignment(CellAlignment::Right);
                 }
@@ -74,11 +82,7 @@ impl Display for Table {
 impl Table {
     /// Divides the columns into groups that fit, each beginning with the names of the rows.
     fn column_groups(&self, line: usize) -> Vec<Vec<usize>> {
-        let width = |column: usize| {
-            let cells = self.rows.iter().filter_map(|row| row.get(column));
-            let words = cells.chain([&self.columns[column]]).flat_map(|it| it.split_whitespace());
-            words.map(|word| word.chars().count()).max().unwrap_or(0).min(WORD_MAX) + GAP
-        };
+        let width = |column: usize| self.word_width(column) + GAP;
         let mut column_groups: Vec<Vec<usize>> = Vec::new();
         let mut room = 0;
         for column in (1..self.columns.len()).filter(|it| self.is_shown(*it)) {
@@ -95,6 +99,13 @@ impl Table {
             column_groups.push(vec![0]);
         }
         column_groups
+    }
+
+    /// The width that a column needs for its longest word.
+    fn word_width(&self, column: usize) -> usize {
+        let cells = self.rows.iter().filter_map(|row| row.get(column));
+        let words = cells.chain([&self.columns[column]]).flat_map(|it| it.split_whitespace());
+        words.map(|word| word.chars().count()).max().unwrap_or(0).min(WORD_MAX)
     }
 
     /// Whether people see a column: one without any value is only in the JSON.
@@ -173,6 +184,15 @@ mod tests {
         assert!(text.contains("7.5") && text.contains("blank"), "{text}");
         table.rows.truncate(1);
         assert_eq!(table.to_string().matches("a-long-column-").count(), 2, "the others are empty");
+    }
+
+    #[test]
+    fn names_stay_whole_while_other_cells_can_wrap() {
+        let columns = ["strategy", "retry", "copes with", "p99 ms", "breaks at", "cause"];
+        let row = "postgres-optimistic|jitter|200|47.4 (39.8 to 61.1)|400|the load generator";
+        let text =
+            Table::new("", &columns, vec![row.split('|').map(str::to_owned).collect()]).to_string();
+        assert!(text.contains("postgres-optimistic") && text.contains("generator"), "{text}");
     }
 
     #[test]
