@@ -7,6 +7,7 @@ mod bottleneck;
 mod capacity;
 pub mod checks;
 mod handoff_latency;
+pub mod load;
 mod report;
 mod sweep;
 mod sweep_point;
@@ -18,7 +19,8 @@ use serde_json::{Value, json};
 use tokio::time::Duration;
 
 use self::{
-    benchmark_run::{Cell, Load, Sample},
+    benchmark_run::Sample,
+    load::{Cell, Load},
     sweep::Sweep,
 };
 use super::{

@@ -7,8 +7,9 @@ use crate::{
     Harness, ScenarioError,
     compare::{
         self,
-        benchmark_run::{Cell, Load, Sample},
+        benchmark_run::Sample,
         checks,
+        load::{Cell, Load},
     },
     harness::settings::Settings,
     pause,

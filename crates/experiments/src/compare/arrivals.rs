@@ -10,7 +10,7 @@ use tokio::{
     time::{Duration, Instant},
 };
 
-use super::benchmark_run::Load;
+use super::load::Load;
 use crate::{
     Harness, ScenarioError,
     harness::{

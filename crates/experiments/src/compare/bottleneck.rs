@@ -3,9 +3,8 @@
 use std::{collections::BTreeMap, thread};
 
 use serde::Serialize;
-use tokio::time::Instant;
+use tokio::time::{Duration, Instant};
 
-use super::benchmark_run::CpuTimes;
 use locklab_lab::Lab;
 use locklab_locks::clients::metrics::POOL_WAIT;
 
@@ -46,7 +45,7 @@ impl<'a> UsageMeter<'a> {
     }
 
     /// `cpu_times` is what was used since the start.
-    pub fn stop(self, cpu_times: CpuTimes) -> Usage {
+    pub fn stop(self, cpu_times: [Option<Duration>; 2]) -> Usage {
         let seconds = self.started.elapsed().as_secs_f64();
         let cores = thread::available_parallelism().map_or(f64::INFINITY, |it| it.get() as f64);
         let cpu_seconds: f64 = cpu_times.iter().flatten().map(|it| it.as_secs_f64()).sum();

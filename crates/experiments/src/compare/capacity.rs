@@ -147,7 +147,7 @@ fn cause(point: &Point) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::compare::{benchmark_run::Load, bottleneck::Bottleneck};
+    use crate::compare::{bottleneck::Bottleneck, load::Load};
     use locklab_report::summary::Summary;
 
     /// A strategy with this range of p99 at 100/s and at 200/s, and a backlog above `capacity`.

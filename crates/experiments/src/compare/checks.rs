@@ -3,7 +3,10 @@
 
 use std::collections::BTreeSet;
 
-use super::benchmark_run::{Cell, Load, Sample};
+use super::{
+    benchmark_run::Sample,
+    load::{Cell, Load},
+};
 use crate::harness::expected_result::{
     EXPIRED, Guarantee, NO_RACE, missing_sales, most_demanding_policy, record_undecided,
 };

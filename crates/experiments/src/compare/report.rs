@@ -1,7 +1,10 @@
 //! The report of `locklab compare`: tables and charts of throughput, latency, fairness and CPU
 //! time.
 
-use super::benchmark_run::{Cell, Load, Sample};
+use super::{
+    benchmark_run::Sample,
+    load::{Cell, Load},
+};
 use locklab_locks::wait::RetryPolicy;
 use locklab_report::{
     LockOutcome, Part, Picture, Table, counted,

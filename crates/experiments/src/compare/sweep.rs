@@ -2,7 +2,7 @@
 
 use tokio::time::Duration;
 
-use super::benchmark_run::Load;
+use super::load::Load;
 use crate::{Harness, ScenarioError};
 use locklab_cli::{CompareArgs, CompareOptions};
 use locklab_locks::wait::RetryPolicy;

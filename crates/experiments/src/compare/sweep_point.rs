@@ -1,8 +1,9 @@
 //! The figures of one strategy and retry policy at one value of a sweep, over all its runs.
 
 use super::{
-    benchmark_run::{Load, Sample},
+    benchmark_run::Sample,
     bottleneck::{Bottleneck, Evidence, WAKEUPS},
+    load::Load,
     traffic,
 };
 use locklab_report::summary::Summary;

@@ -1,8 +1,9 @@
 //! The report of a sweep: its answer, a row for each strategy, policy and value, and two charts.
 
 use super::{
-    benchmark_run::{Cell, Load, Sample},
+    benchmark_run::Sample,
     capacity::{self, Series},
+    load::{Cell, Load},
     report::{self, UNKNOWN, format_number},
     sweep::{Axis, Sweep},
     sweep_point::Point,

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::{arrivals::GeneratorLag, benchmark_run::Load, bottleneck::Usage};
+use super::{arrivals::GeneratorLag, bottleneck::Usage, load::Load};
 use crate::harness::race::worker_process::Purchases;
 use locklab_shop::{measure::clock::millis, strategy_key::StrategyKey};
 
