@@ -4,7 +4,10 @@ use serde::Serialize;
 use tokio::time::Duration;
 
 use crate::harness::race::{self, Race};
-use locklab_locks::wait::{RetryOptions, RetryPolicy};
+use locklab_locks::{
+    duration,
+    wait::{RetryOptions, RetryPolicy},
+};
 use locklab_shop::{stock::STOCK_MAX, strategy_key::StrategyKey};
 
 /// The shortest and the longest time for which an arriving client waits. The longest is the default
@@ -72,7 +75,7 @@ impl Load {
         let products =
             if *products > 1 { format!(" on {products} products") } else { String::new() };
         let duration = range(|it| format!("{:?}", it.duration));
-        let work = range(|it| format!("{:?}", it.work));
+        let work = range(|it| duration::format(it.work));
         format!("{clients}{products} for {duration} (work {work}, TTL {ttl:?})")
     }
 

@@ -5,7 +5,7 @@ use tokio::time::Duration;
 use super::load::Load;
 use crate::{Harness, ScenarioError};
 use locklab_cli::{CompareArgs, CompareOptions};
-use locklab_locks::wait::RetryPolicy;
+use locklab_locks::{duration, wait::RetryPolicy};
 use locklab_report::counted;
 use locklab_shop::{measure::clock::millis, product::Product, strategy_key::StrategyKey};
 
@@ -44,8 +44,8 @@ impl Axis {
             Self::Rate => format!("{}/s", self.value(load)),
             Self::Concurrency => counted(load.buyers.into(), "client", "clients"),
             Self::Work => match load.rate {
-                Some(rate) => format!("{rate}/s and {:?} of work", load.work),
-                None => format!("{:?} of work", load.work),
+                Some(rate) => format!("{rate}/s and {} of work", duration::format(load.work)),
+                None => format!("{} of work", duration::format(load.work)),
             },
         }
     }
