@@ -4,12 +4,12 @@
 use std::pin::pin;
 
 use futures_util::future::{Either, join, join_all, select};
-use locklab_locks::{step::Step, wait::RetryOptions};
+use locklab_locks::wait::RetryOptions;
 use locklab_shop::{
     order::Order,
     outcome::Outcome,
     product::Product,
-    strategy::{Strategy, StrategyId, server::Store},
+    strategy::{Strategy, StrategyId},
 };
 use tokio::time::Duration;
 
@@ -97,9 +97,9 @@ async fn a_dropped_wait_for_a_row_leaves_no_transaction() {
             until("no transaction is open", async || open(&bench).await == 0).await;
             for product in products {
                 let tally = shop.tally(&product, store).await.unwrap().unwrap();
-                // A single statement sells once it is sent. MySQL also needs a COMMIT.
-                let is_one = store == Store::Postgres && row.steps.contains(&Step::Take);
-                let sold = if is_one { tally.sold } else { 0 };
+                // A lock-free write commits by itself, once it is sent.
+                let is_lock_free = !row.has_lock() && !row.locks_rows();
+                let sold = if is_lock_free { tally.sold } else { 0 };
                 assert_eq!((tally.sold, tally.stock), (sold, 1 - sold), "{}, {product}", row.name);
             }
         }

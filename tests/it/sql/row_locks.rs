@@ -278,17 +278,21 @@ async fn a_commit_without_a_reply_is_unknown() {
     let backends = Backends::with_databases().await;
     let redis = backends.redis.url();
     let direct = backends.server(&[]);
-    // Of these, one step in Postgres is one statement, which commits by itself.
-    let is_one = |row: &Strategy| row.steps.contains(&Step::Take);
-    let commits =
-        native_sql_strategies().filter(|row| !(is_one(row) && row.store == Store::Postgres));
-    for row in commits {
+    for row in native_sql_strategies() {
         let lock = row.name;
-        let step = if is_one(row) { "take" } else { "write" };
+        let step = if row.steps.contains(&Step::Take) { "take" } else { "write" };
+        let (flag, url) = match row.store {
+            Store::MySql => ("--mysql-url", &backends.mysql.url),
+            _ => ("--postgres-url", &backends.postgres.url),
+        };
         // As it goes over the wire, where READ COMMITTED is no COMMIT.
-        let (flag, url, commit) = match row.store {
-            Store::MySql => ("--mysql-url", &backends.mysql.url, "\x03COMMIT"),
-            _ => ("--postgres-url", &backends.postgres.url, "\x0bCOMMIT\0"),
+        let is_lock_free = !row.has_lock() && !row.locks_rows();
+        let commit = match (row.store, is_lock_free) {
+            (Store::MySql, true) => "; COMMIT",
+            (Store::MySql, false) => "\x03COMMIT",
+            // The quantity, which only the write binds.
+            (_, true) => "\x08\0\0\0\0\0\0\0\x01",
+            (_, false) => "\x0bCOMMIT\0",
         };
         let address = url.split(['@', '/']).find(|part| part.contains("127.0.0.1:")).unwrap();
         let proxy = Proxy::start(address).await;

@@ -10,18 +10,16 @@
 //!   Nonlocking Reads"). Whether there was enough is told by the number of rows that matched, which
 //!   the driver asks for (CLIENT_FOUND_ROWS). It is also the number of rows that changed, because
 //!   every UPDATE increases the version.
-//! - Does not guarantee: that a sale whose reply to the COMMIT was lost did not happen; fairness; a
-//!   single round trip to the database: the row is locked from the UPDATE until the COMMIT is on
-//!   disk. Carts lock rows in the order of product names, so they cannot deadlock with each other.
-//!   InnoDB detects a deadlock with any other transaction at once, and rolls one back (error 1213,
-//!   `conflict`).
+//! - Does not guarantee: that a sale whose reply was lost did not happen; fairness. Carts lock rows
+//!   in the order of product names, so they cannot deadlock with each other. InnoDB detects a
+//!   deadlock with any other transaction at once, and rolls one back (error 1213, `conflict`).
 //! - Clock: `innodb_lock_wait_timeout`, by the database's clock. A buyer waits for a locked row as
 //!   long as for any other reply, in whole seconds; then the outcome is `busy` (error 1205). The
 //!   error rolls back only the statement (MySQL Reference Manual, "InnoDB Error Handling"), so a
 //!   ROLLBACK follows.
-//! - Cancellation: if the future is dropped before the COMMIT, the connection is closed, and the
-//!   database rolls back. If the transaction was waiting for a row, the database notices only when
-//!   that wait ends. A COMMIT that has been sent is not recalled.
-//! - Commands sent: UPDATE, INSERT and SELECT in one message for each product, the first of which
-//!   begins with START TRANSACTION; COMMIT. When nothing was sold: a SELECT that says
-//!   why, and ROLLBACK. With an idempotency key also SELECT and INSERT of its stored result.
+//! - Cancellation: a message with a COMMIT is not recalled. If the future is dropped before that
+//!   one, the connection is closed, and the database rolls back.
+//! - Commands sent: START TRANSACTION, UPDATE, INSERT, SELECT and COMMIT in one message; when
+//!   nothing was sold, a SELECT that says why. For a cart, or with an idempotency key: UPDATE,
+//!   INSERT and SELECT in one message for each product, SELECT and INSERT of the stored result,
+//!   COMMIT or ROLLBACK.

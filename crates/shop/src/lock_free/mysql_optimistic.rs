@@ -17,10 +17,9 @@
 //! - Clock: `innodb_lock_wait_timeout`, by the database's clock. A buyer who meets a locked row at
 //!   the write waits as long as for any other reply, in whole seconds; then the outcome is `busy`
 //!   (error 1205). The versions need no clock.
-//! - Cancellation: nothing is held during the work, not even a connection. If the future is dropped
-//!   during the write, before the COMMIT, the connection is closed, and the database rolls back. A
-//!   COMMIT that has been sent is not recalled.
-//! - Commands sent: SELECT; START TRANSACTION, UPDATE, INSERT and SELECT (there is no
-//!   UPDATE … RETURNING) in one message; COMMIT or ROLLBACK. A deadlock with a transaction that
-//!   locks rows in another order (error 1213) is rolled back and retried. With an idempotency key
-//!   also SELECT and INSERT of its stored result.
+//! - Cancellation: nothing is held during the work, not even a connection. A message with a COMMIT
+//!   is not recalled, and its lost reply is an unknown outcome.
+//! - Commands sent: SELECT; START TRANSACTION, UPDATE, INSERT, SELECT (there is no
+//!   UPDATE … RETURNING) and COMMIT in one message. For a cart, or with an idempotency key, COMMIT
+//!   or ROLLBACK is a message of its own, after SELECT and INSERT of the stored result. A deadlock
+//!   with a transaction that locks rows in another order (error 1213) is rolled back and retried.

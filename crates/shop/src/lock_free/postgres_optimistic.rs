@@ -9,8 +9,8 @@
 //! - Does not guarantee: progress for any client but the fastest. The work of the others is wasted,
 //!   and with N clients retrying at once, the wasted work grows as N².
 //! - Clock: none.
-//! - Cancellation: nothing is held during the work, not even a connection. A COMMIT that has been
-//!   sent is not recalled.
-//! - Commands sent: SELECT; BEGIN, settings, and UPDATE and INSERT as one statement, in one
-//!   message; COMMIT, or ROLLBACK. With an idempotency key also SELECT and INSERT of its stored
-//!   result.
+//! - Cancellation: nothing is held during the work, not even a connection. A write that commits by
+//!   itself is not recalled, and its lost reply is an unknown outcome.
+//! - Commands sent: SELECT; UPDATE and INSERT as one statement, which is its own transaction. For a
+//!   cart, or with an idempotency key: BEGIN, that statement for each product, SELECT and INSERT of
+//!   the stored result, COMMIT or ROLLBACK.

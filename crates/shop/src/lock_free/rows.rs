@@ -24,7 +24,7 @@ use crate::{
     stock::{
         Stock, WriteOutcome,
         ledger::{ItemResult, Sold, StockSnapshot},
-        sql::{Change, ProductRow, ReadMode, Selling, Transaction, look},
+        sql::{Change, ProductRow, ReadMode, Selling, Transaction, look, sell_and_commit},
     },
     strategy_key::StrategyKey,
 };
@@ -256,7 +256,13 @@ impl Rows {
                     // other clients.
                     let timeout = self.client.timeout();
                     let until = until.max(Instant::now() + timeout);
-                    Transaction::deferred(self.client.session(until).await?, timeout)
+                    let mut session = self.client.session(until).await?;
+                    if let ([row], None) = (&rows[..], &order.key) {
+                        let update = self.update(order, 0, row, row.stock);
+                        let sold = sell_and_commit(&mut session, timeout, &update).await?;
+                        return Ok(sold.map(|sold| WriteOutcome::Sold(vec![sold])));
+                    }
+                    Transaction::deferred(session, timeout)
                 }
             };
             let strategy = attempts.lock().recorder.strategy;
@@ -307,15 +313,7 @@ impl Rows {
             {
                 found = row.stock;
             }
-            let update = Selling {
-                order_id: &order.id,
-                product: &ordered.product,
-                generation: Some(&row.generation),
-                version: (self.reading == ReadMode::Plain).then_some(row.version),
-                change: Change::From { read: row.stock, found },
-                quantity: ordered.quantity,
-                fencing_token: None,
-            };
+            let update = self.update(order, item, row, found);
             let Some(sale) = transaction.sell(&update).await? else { return Ok(None) };
             transaction.record_lost_update(strategy, &ordered.product, &sale).await?;
             sold[item] = Some(sale);
@@ -332,6 +330,25 @@ impl Rows {
         });
         let sales = sold.into_iter().flatten().collect();
         transaction.sold(key.as_ref(), sales, lines.collect()).await.map(Some)
+    }
+
+    /// The sale of an item whose `row` was read. It overwrites the stock `found`.
+    fn update<'a>(
+        &self,
+        order: &'a Order,
+        item: usize,
+        row: &'a ProductRow,
+        found: i64,
+    ) -> Selling<'a> {
+        Selling {
+            order_id: &order.id,
+            product: &order.items[item].product,
+            generation: Some(&row.generation),
+            version: (self.reading == ReadMode::Plain).then_some(row.version),
+            change: Change::From { read: row.stock, found },
+            quantity: order.items[item].quantity,
+            fencing_token: None,
+        }
     }
 }
 

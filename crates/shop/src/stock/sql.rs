@@ -20,6 +20,7 @@ use tokio::{
 };
 use tokio_util::sync::CancellationToken;
 
+pub(crate) use self::transaction::sell_and_commit;
 pub use self::transaction::{Change, ProductRow, ReadMode, Selling, Transaction, look};
 use self::{generations::GenerationReader, idempotency::CleanupState, reset::RESET_WAIT};
 use crate::{
@@ -194,7 +195,7 @@ impl SqlStock {
         transaction.sold(key, sold, lines).await
     }
 
-    /// Takes one item with one statement, a transaction of its own: the fastest way to sell.
+    /// Takes one item with one message, a transaction of its own: the fastest way to sell.
     async fn take_one(
         &self,
         order_id: &OwnerToken,
@@ -206,7 +207,7 @@ impl SqlStock {
         // A buyer under another strategy may have the row locked.
         let wait = self.client.timeout();
         for _ in 0..TAKE_ATTEMPTS_MAX {
-            if let Some(sold) = transaction::sell(&mut session, wait, &update).await? {
+            if let Some(sold) = sell_and_commit(&mut session, wait, &update).await? {
                 return Ok(WriteOutcome::Sold(vec![sold]));
             }
             let row = look(&mut session, product).await.map_err(BackendError::into_not_executed)?;
@@ -370,7 +371,7 @@ impl Stock for SqlStock {
         key: Option<&IdempotencyRecord>,
     ) -> Result<WriteOutcome, BackendError> {
         let _permit = self.admit_take(items).await?;
-        if let ([item], None, Dialect::Postgres) = (items, key, self.client.dialect()) {
+        if let ([item], None) = (items, key) {
             return self.take_one(order_id, item).await;
         }
         let mut transaction = self.begin(self.client.timeout()).await?;

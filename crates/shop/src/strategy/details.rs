@@ -271,9 +271,8 @@ pub fn of(strategy: StrategyId) -> Details {
             mechanism: "Optimistic locking in PostgreSQL",
             colour: "#8381ff",
             commands: VERSIONED,
-            // Read, BEGIN and write, COMMIT.
-            round_trips: 3,
             // Read, write.
+            round_trips: 2,
             round_trips_needed: 2,
         },
         StrategyId::MysqlOptimistic => Details {
@@ -281,8 +280,8 @@ pub fn of(strategy: StrategyId) -> Details {
             mechanism: "Optimistic locking in MySQL",
             colour: "#b667ff",
             commands: VERSIONED,
-            round_trips: 3,
-            round_trips_needed: 3,
+            round_trips: 2,
+            round_trips_needed: 2,
         },
         StrategyId::PostgresAtomic => Details {
             title: "Atomic PostgreSQL update",
@@ -297,10 +296,8 @@ pub fn of(strategy: StrategyId) -> Details {
             mechanism: "Atomic update in MySQL",
             colour: "#c8106a",
             commands: CONDITIONAL,
-            // BEGIN and write, COMMIT.
-            round_trips: 2,
-            // UPDATE and INSERT, which MySQL cannot join in one statement, then COMMIT.
-            round_trips_needed: 2,
+            round_trips: 1,
+            round_trips_needed: 1,
         },
     }
 }

@@ -315,19 +315,41 @@ pub(super) async fn sell_if_unchanged(
     read: i64,
 ) -> Result<Option<Sold>, BackendError> {
     if session.dialect() == Dialect::Postgres {
-        return match sell_if(&mut session, wait, sale, Some(read), SHORT_WAIT).await {
+        return match sell_if(&mut session, wait, sale, Some(read), SHORT_WAIT, "").await {
             Err(BackendError::Contended { .. }) => Ok(None),
             sold => sold,
         };
     }
     // MySQL has no lock timeout below a second, so its COMMIT is a message of its own.
     let mut transaction = Transaction::deferred(session, wait);
-    let sold = sell_if(&mut transaction.session, transaction.wait, sale, Some(read), "").await;
+    let sold = sell_if(&mut transaction.session, transaction.wait, sale, Some(read), "", "").await;
     match sold {
         Ok(Some(_)) => transaction.commit().await?,
         _ => transaction.give_up().await,
     }
     sold.map_err(BackendError::into_not_executed)
+}
+
+/// Sells and commits in one message, so that the row is never locked for a round trip. `None` if the
+/// row does not match. The sale may wait for the row, and commit after its client has gone: only
+/// its own conditions may guard it, and no lock.
+///
+/// # Errors
+/// [`BackendError::Unknown`]: the sale may have been applied.
+pub(crate) async fn sell_and_commit(
+    session: &mut Session,
+    wait: Duration,
+    sale: &Selling<'_>,
+) -> Result<Option<Sold>, BackendError> {
+    if session.dialect() == Dialect::Postgres {
+        return sell(session, wait, sale).await;
+    }
+    session.defer_begin(Isolation::ReadCommitted, wait);
+    let sold = sell_if(session, wait + GRACE, sale, None, "", "; COMMIT").await;
+    // A failed statement skips the COMMIT, and leaves the transaction open.
+    let is_open = sold.is_err() && session.run(Op::Rollback, "ROLLBACK").await.is_err();
+    session.holds(is_open);
+    sold
 }
 
 /// Sells in the session's open transaction. With Postgres, it also works without one: the sale is a
@@ -341,7 +363,7 @@ pub async fn sell(
     wait: Duration,
     sale: &Selling<'_>,
 ) -> Result<Option<Sold>, BackendError> {
-    sell_if(session, wait, sale, None, "").await
+    sell_if(session, wait, sale, None, "", "").await
 }
 
 /// The statement that changes the row of a product if it has the wanted generation, version and
@@ -378,13 +400,15 @@ fn update<'a>(sale: &Selling<'a>, expected: Option<i64>) -> (String, Vec<Value<'
     (sql, values)
 }
 
-/// Sends a sale, with further `conditions` for its row. See [`update`] for `expected`.
+/// Sends a sale, with further `conditions` for its row. On MySQL, `last_statement` ends the message.
+/// See [`update`] for `expected`.
 async fn sell_if(
     session: &mut Session,
     wait: Duration,
     sale: &Selling<'_>,
     expected: Option<i64>,
     conditions: &str,
+    last_statement: &str,
 ) -> Result<Option<Sold>, BackendError> {
     let Selling { order_id, product, quantity, change, fencing_token, .. } = *sale;
     let (mut update, mut values) = update(sale, expected);
@@ -406,7 +430,7 @@ async fn sell_if(
             values.extend([Value::from(product.as_str()); 2]);
             // Each statement finds the row only if the previous one has changed a row.
             let changed = "FROM locklab_products WHERE product = ? AND ROW_COUNT() = 1";
-            let sql = format!("{update}; {insert} {changed}; {select} {changed}");
+            let sql = format!("{update}; {insert} {changed}; {select} {changed}{last_statement}");
             session.rows_of_batch(wait, Op::Write, &sql, &values).await?
         }
     };
