@@ -14,6 +14,7 @@ pub mod stores;
 use std::collections::HashSet;
 
 use async_trait::async_trait;
+use futures_util::future::try_join;
 use tokio::{task, time::Duration};
 
 use crate::{
@@ -172,6 +173,16 @@ pub trait Stock: IdempotencyStore + Send + Sync {
     /// # Errors
     /// The store could not be read.
     async fn read(&self, product: &Product) -> Result<Option<StockSnapshot>, BackendError>;
+
+    /// Like [`Self::read`], and also returns the product's generation. Internal to Locklab.
+    #[doc(hidden)]
+    async fn read_with_generation(
+        &self,
+        product: &Product,
+    ) -> Result<Option<(StockSnapshot, Generation)>, BackendError> {
+        let (snapshot, generation) = try_join(self.read(product), self.generation(product)).await?;
+        Ok(snapshot.zip(generation))
+    }
 
     /// Writes [`Sale::left`] as the new stock of each product, whatever the stock is by now, and
     /// adds the sales to the ledgers: all in one atomic step. The store rejects the write if a sale

@@ -67,6 +67,63 @@ async fn purchase_from_before_a_reset_cannot_sell_new_stock() {
     }
 }
 
+/// A retry reuses the generation of the attempt before it. After a reset, that must neither fail
+/// the purchase nor let it write under a lease that the reset may have revoked.
+#[tokio::test]
+async fn waiter_across_a_reset_acquires_again() {
+    let backends = Backends::with_postgres().await;
+    let server = backends.server(&[]);
+    let cart = json!({ "items": [{ "product_id": "a" }, { "product_id": "p" }] });
+    for lock in ["safe", "fenced", "safe-postgres", "layered"] {
+        for is_cart in [false, true] {
+            for product in ["a", "p"] {
+                server.reset_for(lock, product, 5).await;
+            }
+            let () = backends.redis.send(&["SET", "lock:p", "a stranger"]).await;
+            let attempts = server.attempts(lock).await;
+            let releases = || server.lock_total(lock, "releases", "released");
+            let earlier_releases = releases().await;
+            let items = if is_cart { 2.0 } else { 1.0 };
+            let path = format!("/purchase?lock={lock}&retry=notify&cap=60s&wait=60s&ttl=60s");
+            let purchase = async {
+                match is_cart {
+                    true => server.post_json(&path, &cart).await,
+                    false => server.post(&format!("{path}&product=p")).await,
+                }
+            };
+            // A real reset would wake the waiter before it has ended.
+            let reset = async {
+                until("it waits", async || server.attempts(lock).await > attempts + items).await;
+                let sql = "UPDATE locklab_products SET generation = 'new' WHERE product = 'p'";
+                backends.postgres.run(sql).await;
+                let () = backends.redis.send(&["HSET", "ledger:p", "generation", "new"]).await;
+                backends.redis.release("p").await;
+            };
+            let (reply, ()) = tokio::join!(purchase, reset);
+            assert_eq!(reply.outcome(), "sold", "{lock}: {}", reply.text);
+            assert_eq!(releases().await - earlier_releases, 2.0 * items, "{lock}");
+            assert_sold(&server.audit_for(lock, "p").await, 1);
+        }
+    }
+}
+
+/// A waiter that gets the lock in the middle of a reset sells nothing, and frees the lock.
+#[tokio::test]
+async fn waiter_that_wakes_during_a_reset_fails() {
+    let (redis, server) = Redis::with_server(&[]).await;
+    server.reset("p", 5).await;
+    let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
+    let close = async {
+        until("it waits", async || server.attempts("safe").await >= 2.0).await;
+        let () = redis.send(&["HSET", "ledger:p", "generation", ""]).await;
+        redis.release("p").await;
+    };
+    let path = "/purchase?product=p&lock=safe&retry=notify&wait=60s&ttl=60s";
+    let reply = server.post_while(path, close).await.assert_outcome("conflict");
+    assert_eq!(reply.json["lock_acquired"], false, "{}", reply.text);
+    assert!(!redis.is_locked("p").await);
+}
+
 /// A purchase with an idempotency key waits for its lock during a reset. Its answer would be kept
 /// with those from before the reset, where no audit looks for it any more. So it sells nothing, and
 /// sells once when it is sent again.

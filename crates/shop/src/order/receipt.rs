@@ -170,6 +170,12 @@ impl Receipt {
         Self { lines: vec![ItemResult::default(); items], ..Self::default() }
     }
 
+    /// Forgets locks under which nothing was written. The time that they were held was a wait.
+    pub(crate) fn start_over(&mut self) {
+        let Self { retries, wait, hold, violation, .. } = *self;
+        *self = Self { retries, wait: wait + hold, violation, ..Self::blank(self.lines.len()) };
+    }
+
     /// What happened to the only item. Empty for a cart, whose items have a line each.
     #[must_use]
     pub fn line(&self) -> ItemResult {

@@ -43,11 +43,10 @@ struct FifoWait {
 }
 
 impl LockedPurchase<'_> {
-    /// Acquires the lock of every item, in turn, within the order's wait timeout. If one lock is
+    /// Acquires the lock of every item, in turn, by `deadline`. If one lock is
     /// not acquired, all are released, and the result is `None`.
-    pub async fn acquire_all(&mut self) -> Option<Vec<ItemLock>> {
+    pub async fn acquire_all(&mut self, deadline: Instant) -> Option<Vec<ItemLock>> {
         let Order { items, patience: retry_options, ttl, .. } = self.order;
-        let deadline = Instant::now() + retry_options.wait;
         let mut rng = retry_options.rng();
         loop {
             let mut held = Vec::with_capacity(items.len());
@@ -178,7 +177,8 @@ impl LockedPurchase<'_> {
         let handed_over = fifo_permit.take().filter(|lease| !lease.is_past_deadline());
         let acquisition = handed_over.map(|mut lease| {
             lease.hand_overs += 1;
-            let lease = NewLease { lease, requested_at: Instant::now() };
+            let lease =
+                NewLease { lease, requested_at: Instant::now(), is_generation_reused: false };
             Acquisition { result: Ok(Some(lease)), retries: 0 }
         });
         FifoWait { fifo_permit: Some(fifo_permit), acquisition }
@@ -224,7 +224,7 @@ impl LockedPurchase<'_> {
         let attempt = |limit| request.attempt(limit);
         let mut acquisition =
             self.manager.retry_until_acquired(name, &retry_options, attempt).await;
-        let LastAttempt { votes, contention } = request.into_last_attempt();
+        let LastAttempt { votes, contention, .. } = request.into_last_attempt();
         self.receipt.votes = votes;
         if let (Ok(None), Some(error)) = (&acquisition.result, contention) {
             acquisition.result = Err(failed_at(Step::Acquire)(error));
@@ -264,14 +264,21 @@ impl LockedPurchase<'_> {
         fifo_permit: Option<QueuePermit>,
     ) -> ItemLock {
         let Order { id, items, .. } = self.order;
-        let NewLease { lease, requested_at } = lease;
+        let NewLease { lease, requested_at, is_generation_reused } = lease;
         self.recorder.learn(item, &lease.generation);
         let requested_ns = self.recorder.ns(requested_at);
         note_grant(self.recorder, item, &lease, requested_ns);
         let owners = self.shop.recorder.lease_owners();
         let token = lease.token();
         let owner_guard = owners.register(self.strategy, &items[item].product, token, Some(id));
-        ItemLock { lease, fifo_permit, owner_guard, holding: None, priority: pacing::prioritize() }
+        ItemLock {
+            lease,
+            is_generation_reused,
+            fifo_permit,
+            owner_guard,
+            holding: None,
+            priority: pacing::prioritize(),
+        }
     }
 }
 

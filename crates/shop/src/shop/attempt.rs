@@ -31,6 +31,9 @@ pub struct NewLease {
     pub lease: TransferableLease,
     /// When the order requested it, or took it over from the previous holder.
     pub requested_at: Instant,
+    /// Whether the generation was read for an earlier attempt. A reset may have come in between,
+    /// so the read of the stock checks the generation.
+    pub is_generation_reused: bool,
 }
 
 /// What the lock service said about the last attempt, apart from granting it or not.
@@ -40,6 +43,8 @@ pub struct LastAttempt {
     pub votes: Option<Votes>,
     /// Why the attempt failed, if the cause was not another holder.
     pub contention: Option<BackendError>,
+    /// The generation for the next attempt. The lock would be idle while a retry read it again.
+    generation: Option<Generation>,
 }
 
 /// What all attempts for one lock share.
@@ -84,8 +89,13 @@ impl<'a> LockRequest<'a> {
                 return Ok(None);
             }
         }
-        // Read before the lease is requested, at each attempt: see `Generation`.
-        let generation = open_generation(self.product, stock.generation(self.product).await)?;
+        // Read before the lease is requested: see `Generation`.
+        let reused = self.last_attempt.lock().generation.take();
+        let is_generation_reused = reused.is_some();
+        let generation = match reused {
+            Some(generation) => generation,
+            None => open_generation(self.product, stock.generation(self.product).await)?,
+        };
         let requested_at = Instant::now();
         let scoped = lock_scope::scoped(manager, strategy, generation.lineage());
         let manager = scoped.as_deref().unwrap_or(manager);
@@ -114,8 +124,15 @@ impl<'a> LockRequest<'a> {
             }
             may_queue = true;
         };
-        let lease = self.record(acquired)?;
-        Ok(lease.map(|lease| NewLease::new(lease, generation, requested_at)))
+        let Some(lease) = self.record(acquired)? else {
+            // A purchase with faults or a mistake must not start over, which would repeat them.
+            self.last_attempt.lock().generation = order.faults.is_empty().then_some(generation);
+            return Ok(None);
+        };
+        Ok(Some(NewLease {
+            is_generation_reused,
+            ..NewLease::new(lease, generation, requested_at)
+        }))
     }
 
     /// Counts an attempt, unless it was never sent, and returns its lease.
@@ -149,6 +166,7 @@ impl NewLease {
         Self {
             lease: TransferableLease { generation, inner: lease, granted, hand_overs: 0 },
             requested_at,
+            is_generation_reused: false,
         }
     }
 }
@@ -174,17 +192,17 @@ impl LastAttempt {
     ) -> Result<Option<Box<Lease>>, Failure> {
         *self = match acquired {
             Ok(Acquired::Lease(lease)) => {
-                *self = Self { votes: lease.votes(), contention: None };
+                *self = Self { votes: lease.votes(), ..Self::default() };
                 return Ok(Some(lease));
             }
-            Ok(Acquired::Outvoted { votes, .. }) => Self { votes: Some(votes), contention: None },
+            Ok(Acquired::Outvoted { votes, .. }) => Self { votes: Some(votes), ..Self::default() },
             // Not for a cart, where a failure would rule out the retry of all its locks.
             Ok(Acquired::Late) if order.items.len() == 1 => {
-                Self { votes: None, contention: Some(late_grant(strategy.row().backend)) }
+                Self { contention: Some(late_grant(strategy.row().backend)), ..Self::default() }
             }
             Ok(Acquired::Busy | Acquired::Late) => Self::default(),
             Err(error @ BackendError::Contended { .. }) => {
-                Self { votes: None, contention: Some(error) }
+                Self { contention: Some(error), ..Self::default() }
             }
             Err(error) => return Err(failed_at(Step::Acquire)(error)),
         };

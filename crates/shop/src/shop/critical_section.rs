@@ -42,17 +42,25 @@ impl<'a> LockedPurchase<'a> {
     /// Dropping the future gives leases that may be held to the release task, which ends them. A
     /// write that has been sent is not recalled.
     pub async fn sell(&mut self) {
-        let Some(mut locks) = self.lock().await else { return };
-        if let Err(failure) = self.critical_section(&mut locks.held).await {
-            self.receipt.fail(failure);
+        while let Some(mut locks) = self.lock().await {
+            let result = self.critical_section(&mut locks.held).await;
+            // Only the read fails this way. A write that is rejected settles the receipt itself.
+            let was_reset_during_wait = matches!(result, Err(Failure::Reset));
+            if let Err(failure) = result {
+                self.receipt.fail(failure);
+            }
+            self.unlock(&mut locks).await;
+            if !was_reset_during_wait {
+                return;
+            }
+            self.receipt.start_over();
         }
-        self.unlock(&mut locks).await;
     }
 
     /// The part of a purchase that the lock protects.
     pub async fn critical_section(&mut self, held: &mut [ItemLock]) -> Result<(), Failure> {
         let _inside = self.enter(held).await?;
-        let Some(access) = self.read().await? else { return Ok(()) };
+        let Some(access) = self.read(held).await? else { return Ok(()) };
         self.work(held).await?;
         self.write(access, held).await
     }
@@ -60,21 +68,29 @@ impl<'a> LockedPurchase<'a> {
     /// Acquires the lock of every item. If that fails, the receipt says why.
     pub async fn lock(&mut self) -> Option<Locks> {
         let started = Instant::now();
-        let acquired = self.acquire_all().await;
+        let wait = self.order.patience.wait.saturating_sub(self.receipt.wait);
+        let acquired = self.acquire_all(started + wait).await;
         self.end_wait(started, acquired)
     }
 
     /// Reads the stock of every item into the receipt. Returns `None` if an item is sold out.
-    pub async fn read(&mut self) -> Result<Option<StockAccess<'a>>, Failure> {
+    /// Fails with [`Failure::Reset`] if a lock in `held` has reused a generation that has ended.
+    pub async fn read(&mut self, held: &[ItemLock]) -> Result<Option<StockAccess<'a>>, Failure> {
         let Order { items, faults, .. } = self.order;
         let mut access = self.stock_access().await?;
         faults.inject(Step::Read).await.map_err(failed_at(Step::Read))?;
         let mut is_sold_out = false;
         for (item, Item { product, quantity }) in items.iter().enumerate() {
             let since_ns = self.recorder.now();
-            let snapshot = access.read(product).instrument(span::read());
-            let snapshot = snapshot.await.map_err(failed_at(Step::Read))?;
-            let snapshot = snapshot.ok_or_else(|| Failure::Absent(product.clone()))?;
+            let reused = held.get(item).filter(|held| held.is_generation_reused);
+            let generation = reused.map(|held| &held.lease.generation);
+            let snapshot = access.read(product, generation).instrument(span::read());
+            let Some(snapshot) = snapshot.await.map_err(failed_at(Step::Read))? else {
+                access.close().await;
+                return Err(
+                    reused.map_or_else(|| Failure::Absent(product.clone()), |_| Failure::Reset)
+                );
+            };
             if access.relies_on_reads() {
                 let stock = snapshot.stock;
                 let sold = snapshot.sold;
@@ -145,7 +161,7 @@ impl<'a> LockedPurchase<'a> {
     /// Records on the receipt how the wait for the locks ended.
     pub fn end_wait(&mut self, started: Instant, acquired: Option<Vec<ItemLock>>) -> Option<Locks> {
         let granted_at = Instant::now();
-        self.receipt.wait = granted_at - started;
+        self.receipt.wait += granted_at - started;
         let held = acquired?;
         self.receipt.degraded =
             held.iter().find_map(|held| held.lease.degraded_reason()).map(str::to_owned);

@@ -76,7 +76,7 @@ impl LockedPurchase<'_> {
     /// Read, lock, work, write, unlock: the stock can change while the purchase waits for the lock.
     async fn read_before_lock(&mut self) -> Result<(), Failure> {
         let generations = self.generations().await?;
-        let access = self.read().await;
+        let access = self.read(&[]).await;
         self.receipt.paused = self.order.faults.paused();
         let Some(access) = access? else { return Ok(()) };
         let Some(mut locks) = self.lock().await else {
@@ -103,7 +103,7 @@ impl LockedPurchase<'_> {
         let Some(mut locks) = self.lock().await else { return Ok(()) };
         let result = async {
             let _inside = self.enter(&locks.held).await?;
-            let Some(access) = self.read().await? else { return Ok(()) };
+            let Some(access) = self.read(&[]).await? else { return Ok(()) };
             let generations = generations_of(&locks);
             self.unlock(&mut locks).await;
             if self.receipt.has_crashed() {
@@ -129,7 +129,7 @@ impl LockedPurchase<'_> {
         let result = async {
             // The fencing token belongs to the buyer too, so the product never sees it.
             let _inside = self.enter(&[]).await?;
-            let Some(access) = self.read().await? else { return Ok(()) };
+            let Some(access) = self.read(&[]).await? else { return Ok(()) };
             self.work(&locks.held).await?;
             self.write(access, &mut locks.held).await
         }

@@ -89,7 +89,8 @@ impl LockedPurchase<'_> {
 
     /// Passes the lease to the next waiter. Returns the lock if no waiter can use it.
     fn hand_over(&mut self, item: usize, lock: ItemLock) -> Option<ItemLock> {
-        let ItemLock { lease, fifo_permit: Some(permit), owner_guard, holding, priority } = lock
+        let ItemLock { lease, fifo_permit: Some(permit), owner_guard, holding, priority, .. } =
+            lock
         else {
             return Some(lock);
         };
@@ -98,6 +99,7 @@ impl LockedPurchase<'_> {
         if let Err((permit, lease)) = permit.hand_over(lease) {
             return Some(ItemLock {
                 lease,
+                is_generation_reused: false,
                 fifo_permit: Some(permit),
                 owner_guard,
                 holding,
@@ -114,7 +116,7 @@ impl LockedPurchase<'_> {
 
     /// Releases the lease at the lock service, and then admits the next waiter of the FIFO queue.
     fn release(&mut self, item: usize, lock: ItemLock) -> impl Future<Output = ()> {
-        let ItemLock { lease, fifo_permit, owner_guard, holding, priority } = lock;
+        let ItemLock { lease, fifo_permit, owner_guard, holding, priority, .. } = lock;
         let TransferableLease { inner: lease, hand_overs, .. } = lease;
         let product = &self.order.items[item].product;
         let now = Instant::now();

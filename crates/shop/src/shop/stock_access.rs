@@ -12,7 +12,7 @@ use crate::{
     stock::{
         Stock, WriteOutcome,
         idempotency::IdempotencyRecord,
-        ledger::{ItemResult, Sale, Sold, StockSnapshot},
+        ledger::{Generation, ItemResult, Sale, Sold, StockSnapshot},
         sql::{Change, ReadMode, Selling, SqlStock, Transaction},
     },
     strategy_key::StrategyKey,
@@ -56,15 +56,25 @@ impl<'a> StockAccess<'a> {
         !matches!(self, Self::Rows { read_mode: ReadMode::Plain, .. })
     }
 
-    /// Reads the stock of a product.
+    /// Reads the stock of a product. `None`: it is not on sale, or no longer at `generation`.
     ///
     /// # Errors
     /// The store could not be read.
-    pub async fn read(&mut self, product: &Product) -> Result<Option<StockSnapshot>, BackendError> {
-        match self {
-            Self::Plain(stock) => stock.read(product).await,
-            Self::Rows { transaction, read_mode, .. } => {
+    pub async fn read(
+        &mut self,
+        product: &Product,
+        generation: Option<&Generation>,
+    ) -> Result<Option<StockSnapshot>, BackendError> {
+        match (self, generation) {
+            (Self::Plain(stock), None) => stock.read(product).await,
+            (Self::Plain(stock), Some(generation)) => {
+                let read = stock.read_with_generation(product).await?;
+                Ok(read
+                    .and_then(|(snapshot, current)| (current == *generation).then_some(snapshot)))
+            }
+            (Self::Rows { transaction, read_mode, .. }, _) => {
                 let row = Box::pin(transaction.read(product, *read_mode)).await?;
+                let row = row.filter(|row| generation.is_none_or(|it| row.is_at(it)));
                 Ok(row.map(|row| StockSnapshot { stock: row.stock, sold: row.sold }))
             }
         }

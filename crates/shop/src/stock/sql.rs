@@ -310,6 +310,14 @@ impl Stock for SqlStock {
         Ok(rows.into_iter().next().map(|(stock, sold)| StockSnapshot { stock, sold }))
     }
 
+    async fn read_with_generation(
+        &self,
+        product: &Product,
+    ) -> Result<Option<(StockSnapshot, Generation)>, BackendError> {
+        let row = look(&mut self.client.session_soon().await?, product).await?;
+        Ok(row.map(|row| (StockSnapshot { stock: row.stock, sold: row.sold }, row.generation)))
+    }
+
     async fn write(
         &self,
         order_id: &OwnerToken,

@@ -1,4 +1,4 @@
-//! Tests that a server whose fifo_permit is over yields a free lock to other servers.
+//! Tests that a server whose turn is over yields a free lock to other servers.
 
 use async_trait::async_trait;
 
