@@ -8,7 +8,10 @@ use std::cell::Cell;
 use futures_util::future::join_all;
 use locklab_locks::wait::RetryOptions;
 use locklab_shop::{
-    order::{Order, receipt::Failure},
+    order::{
+        Order,
+        receipt::{Failure, Receipt},
+    },
     outcome::Outcome,
     strategy::StrategyId::Queue,
 };
@@ -39,6 +42,17 @@ fn waiting(shops: &SimulatedShops, wait_ms: u64, ttl_ms: u64, work_ms: u64) -> O
 async fn consumer_lease_covers_long_work() {
     let shops = SimulatedShops::with_stock(Queue, 5).await;
     shops.buy(waiting(&shops, 60_000, 100, 25_000), Outcome::Sold).await;
+}
+
+/// Wait and hold mean what they do under a lock: the second order waits for the work of the first.
+#[tokio::test(start_paused = true)]
+async fn own_work_is_hold_time_and_not_wait() {
+    let shops = SimulatedShops::with_stock(Queue, 5).await;
+    let buy = || shops.purchase(0, waiting(&shops, 60_000, 5_000, 1_000));
+    let mut receipts = join_all([buy(), buy()]).await;
+    receipts.sort_by_key(|receipt| receipt.wait);
+    let seconds = |it: &Receipt| [it.wait, it.work, it.hold].map(|time| time.as_secs_f64().round());
+    assert_eq!([seconds(&receipts[0]), seconds(&receipts[1])], [[0.0, 1.0, 1.0], [1.0; 3]]);
 }
 
 /// Three buyers want more than can be served in time. The consumer does not work for those who will

@@ -65,7 +65,7 @@ pub struct PurchaseReply {
     /// Time spent waiting for the lock, in milliseconds, whether or not it was acquired.
     wait_ms: f64,
     /// How long the lock was held, in milliseconds, including the time to release it. It is 0 if no
-    /// lock was held.
+    /// lock was held. Under `queue`, it begins when the consumer takes the order.
     hold_ms: f64,
     /// The fencing token of the lease. It is null for a cart, and for strategies without fencing
     /// tokens. With `retry=fifo`, up to 17 consecutive purchases share one lease and its token.

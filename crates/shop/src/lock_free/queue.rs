@@ -29,6 +29,7 @@
 
 mod consumer;
 mod full_queues;
+mod redis_clock;
 mod tickets;
 
 use std::sync::Arc;
@@ -43,6 +44,7 @@ use tracing::Instrument;
 use self::{
     consumer::Consumers,
     full_queues::FullQueues,
+    redis_clock::RedisClock,
     tickets::{Enqueued, Entry, Ticket, Tickets},
 };
 use crate::{
@@ -58,6 +60,7 @@ use crate::{
     stock::{
         Stock,
         idempotency::{IdempotencyKey, IdempotencyRecord, IdempotencyState, StoredResult},
+        redis::{ServiceTimes, TimedResult},
     },
 };
 use locklab_locks::{
@@ -180,7 +183,7 @@ impl Queue {
         // consumer.
         let waiting = self.consumers.join(&item.product, order.ttl, order.delay);
         let ticket = Ticket::new(key.clone(), order);
-        let (entry, is_unique) = match self.enqueue(order, &ticket, observer).await {
+        let (enqueued, is_unique) = match self.enqueue(order, &ticket, observer).await {
             Ok(enqueued) => enqueued,
             Err(failure) => {
                 drop(reservation);
@@ -193,6 +196,7 @@ impl Queue {
                 return Err(failure);
             }
         };
+        let (entry, clock) = enqueued.unzip();
         let _waiting = observer.map(WaitObserver::wait);
         recorder.flush();
         // Under an idempotency key, there may be a result from before the subscription.
@@ -211,8 +215,13 @@ impl Queue {
             // The ticket may have been served, so an error leaves the outcome unknown.
             let stored = self.tickets.answer(&key).await;
             let stored = stored.map_err(|error| failed(error.into_unknown()))?;
-            if let Some(answer) = stored {
+            if let Some(TimedResult { result: answer, times }) = stored {
                 receipt.wait = started.elapsed();
+                if let Some((times, clock)) = times.zip(clock)
+                    && answer.outcome != Outcome::Busy
+                {
+                    record_service(receipt, times, clock);
+                }
                 let answer = self.confirm_replicated(stock, &key, answer).await?;
                 if let (Some(entry), true, None) = (entry, is_unique, &order.key) {
                     self.acknowledge(ticket, entry, answer.clone());
@@ -291,17 +300,17 @@ impl Queue {
         order: &Order,
         ticket: &Ticket,
         observer: Option<&WaitObserver<'_>>,
-    ) -> Result<(Option<Entry>, bool), Failure> {
+    ) -> Result<(Option<(Entry, RedisClock)>, bool), Failure> {
         let mut may_be_enqueued = false;
         for _ in 0..ENQUEUES_MAX {
             let product = &order.items[0].product;
             let enqueued = self.tickets.enqueue(product, ticket, order.patience.wait).await;
             match order.faults.reply(Step::Enqueue, enqueued) {
-                Ok(Enqueued::Waiting(entry, ahead)) => {
+                Ok(Enqueued::Waiting(entry, ahead, clock)) => {
                     if let Some(observer) = observer.filter(|_| ahead > 0) {
                         observer.set_contended();
                     }
-                    return Ok((Some(entry), !may_be_enqueued));
+                    return Ok((Some((entry, clock)), !may_be_enqueued));
                 }
                 Err(error) if error.is_unknown() => may_be_enqueued = true,
                 // An earlier attempt may have succeeded, and even be what fills the queue.
@@ -312,6 +321,13 @@ impl Queue {
         }
         Ok((None, false))
     }
+}
+
+/// Moves the time since the consumer began to serve the order from its wait to its hold.
+fn record_service(receipt: &mut Receipt, times: ServiceTimes, clock: RedisClock) {
+    receipt.work = Duration::from_micros(times.work_us);
+    receipt.hold = clock.since(times.started_us).max(receipt.work);
+    receipt.wait = receipt.wait.saturating_sub(receipt.hold);
 }
 
 /// Where the result of an order is kept: under its idempotency key, or else under its order id.

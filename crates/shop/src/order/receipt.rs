@@ -43,13 +43,14 @@ pub struct Receipt {
     /// Tries after the first.
     pub retries: u32,
     /// How long the request waited for the lock, until it got it or gave up. Under optimistic
-    /// strategies, the delays between retries; under `queue`, all of the time in the queue.
+    /// strategies, the delays between retries; under `queue`, until the consumer began to serve it.
     pub wait: Duration,
     /// How long the work between read and write took.
     pub work: Duration,
     /// How long faults paused the purchase, not counting those injected during `wait`.
     pub paused: Duration,
     /// From the grant of the last lock to the end of the last release; zero if no lock was held.
+    /// Under `queue`, from the end of the wait until the result has arrived.
     pub hold: Duration,
     /// How long the whole purchase took.
     pub duration: Duration,

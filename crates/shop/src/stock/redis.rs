@@ -23,6 +23,7 @@ use async_trait::async_trait;
 use parking_lot::Mutex;
 use tokio::time::{Duration, Instant};
 
+pub(crate) use self::idempotency::{ServiceTimes, TimedResult};
 pub use self::idempotency::{answer_key, decode, encode, refused, ttl_ms};
 use self::reply::Reply;
 use crate::{
@@ -107,11 +108,13 @@ impl RedisStock {
         self.redis.script(Op::Reset, &reset).await
     }
 
-    async fn write_sales(
+    /// Like [`Stock::write`]. The result of an order with a `key` is stored with `times`.
+    pub(crate) async fn write_sales(
         &self,
         strategy: Option<StrategyKey>,
         sales: &[Sale<'_>],
         key: Option<&IdempotencyRecord>,
+        times: Option<&ServiceTimes>,
     ) -> Result<WriteOutcome, BackendError> {
         let mut write =
             ScriptCall::of(&scripts::WRITE, 2 * sales.len() + usize::from(key.is_some()));
@@ -124,8 +127,8 @@ impl RedisStock {
             write.arg(&sale.generation.0).arg(sale.left()).arg(sale.quantity).arg(token);
         }
         if let Some(key) = key {
-            let stored = encode(&key.sold(sales.iter().map(Sale::line).collect()))?;
-            write.arg(stored).arg(ttl_ms(key));
+            let result = key.sold(sales.iter().map(Sale::line).collect());
+            write.arg(TimedResult { result, times: times.copied() }.encode()?).arg(ttl_ms(key));
         }
         let row = strategy.map(StrategyKey::row);
         write.arg(row.map_or("", Strategy::lock_place)).arg(row.map_or("", |row| row.name));
@@ -223,7 +226,7 @@ impl Stock for RedisStock {
         sales: &[Sale<'_>],
         key: Option<&IdempotencyRecord>,
     ) -> Result<WriteOutcome, BackendError> {
-        self.write_sales(None, sales, key).await
+        self.write_sales(None, sales, key, None).await
     }
 
     async fn write_under(
@@ -233,7 +236,7 @@ impl Stock for RedisStock {
         sales: &[Sale<'_>],
         key: Option<&IdempotencyRecord>,
     ) -> Result<WriteOutcome, BackendError> {
-        self.write_sales(Some(strategy), sales, key).await
+        self.write_sales(Some(strategy), sales, key, None).await
     }
 
     // The released name for registering a fencing token.

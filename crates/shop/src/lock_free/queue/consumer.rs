@@ -29,9 +29,9 @@ use crate::{
     product::{Item, Product},
     stock::{
         Stock, WriteOutcome,
-        idempotency::{IdempotencyStore, StoredResult},
+        idempotency::StoredResult,
         ledger::{ItemResult, Sale},
-        redis::RedisStock,
+        redis::{RedisStock, ServiceTimes, TimedResult},
     },
     strategy::StrategyId,
 };
@@ -242,12 +242,13 @@ impl Consumers {
         &self,
         product: &Product,
         lease: &mut Lease,
-        Head { ticket, deadline, .. }: &Head,
+        Head { ticket, deadline, clock, .. }: &Head,
         faults: &Faults,
         recorder: &mut OrderRecorder,
     ) -> Result<TicketOutcome, BackendError> {
         let Ticket { key, quantity, .. } = ticket;
         let fencing_token = lease.fencing_token();
+        let mut times = ServiceTimes { started_us: clock.now_us(), work_us: 0 };
         if !faults.is_empty() && self.tickets.answer(key).await?.is_some() {
             // No fault is injected for a request that has left.
             return Ok(TicketOutcome::Completed);
@@ -266,24 +267,28 @@ impl Consumers {
         }
         let is_on_sale = generation.is_some_and(|it| !it.is_closed() && it == key.generation);
         let Some(snapshot) = snapshot.filter(|_| is_on_sale) else {
-            return self.conclude(ticket, Outcome::Conflict, ItemResult::default()).await;
+            return self
+                .conclude(ticket, Outcome::Conflict, ItemResult::default(), Some(times))
+                .await;
         };
         recorder.note(0, EventKind::Read { since_ns, stock: snapshot.stock, sold: snapshot.sold });
         if snapshot.stock < i64::from(*quantity) {
             let stock_before = Some(snapshot.stock);
             let stock_after = Some(snapshot.stock);
             let line = ItemResult { stock_before, stock_after, fencing_token };
-            return self.conclude(ticket, Outcome::SoldOut, line).await;
+            return self.conclude(ticket, Outcome::SoldOut, line, Some(times)).await;
         }
         if Instant::now() + ticket.delay() >= *deadline {
             // The request will have left when the work is done. And the work would make the next
             // ticket as late as this one, and so on forever.
-            return self.conclude(ticket, Outcome::Busy, ItemResult::default()).await;
+            return self.conclude(ticket, Outcome::Busy, ItemResult::default(), Some(times)).await;
         }
         faults.inject(Step::Work).await?;
+        let work_started = Instant::now();
         if !self.work(ticket, lease).await {
             return Ok(TicketOutcome::LostLeadership);
         }
+        times.work_us = work_started.elapsed().as_micros() as u64;
         faults.inject(Step::BeforeWrite).await?;
         if lease.is_lost() {
             return Ok(TicketOutcome::LostLeadership);
@@ -291,7 +296,7 @@ impl Consumers {
         faults.inject(Step::Write).await?;
         if Instant::now() >= *deadline {
             // The request has timed out, so its result is "busy", or will be.
-            return self.conclude(ticket, Outcome::Busy, ItemResult::default()).await;
+            return self.conclude(ticket, Outcome::Busy, ItemResult::default(), Some(times)).await;
         }
         let since_ns = recorder.now();
         let sale = Sale {
@@ -301,10 +306,8 @@ impl Consumers {
             quantity: *quantity,
             fencing_token,
         };
-        let written = self
-            .stock
-            .write_under(StrategyId::Queue.into(), &key.order_id, &[sale], Some(key))
-            .await;
+        let strategy = Some(StrategyId::Queue.into());
+        let written = self.stock.write_sales(strategy, &[sale], Some(key), Some(&times)).await;
         let served = match faults.reply(Step::Write, written)? {
             WriteOutcome::Sold(sales) => {
                 for sale in &sales {
@@ -318,7 +321,9 @@ impl Consumers {
             WriteOutcome::Repeated(_) => TicketOutcome::Completed,
             WriteOutcome::Fenced => TicketOutcome::LostLeadership,
             WriteOutcome::Reset | WriteOutcome::Absent { .. } | WriteOutcome::SoldOut { .. } => {
-                return self.conclude(ticket, Outcome::Conflict, ItemResult::default()).await;
+                return self
+                    .conclude(ticket, Outcome::Conflict, ItemResult::default(), Some(times))
+                    .await;
             }
         };
         faults.inject(Step::AfterWrite).await?;
@@ -347,6 +352,7 @@ impl Consumers {
         ticket: &Ticket,
         outcome: Outcome,
         line: ItemResult,
+        times: Option<ServiceTimes>,
     ) -> Result<TicketOutcome, BackendError> {
         let order = ticket.key.order.clone();
         let reset = outcome == Outcome::Conflict;
@@ -354,7 +360,7 @@ impl Consumers {
         let ttl_max = if outcome.is_decided() { Duration::MAX } else { FAILURE_TTL };
         let mut key = ticket.key.clone();
         key.ttl = key.ttl.min(ttl_max);
-        self.stock.conclude(&key, result).await?;
+        self.stock.conclude_timed(&key, &TimedResult { result, times }).await?;
         Ok(TicketOutcome::Completed)
     }
 }

@@ -7,13 +7,14 @@ use redis::Script;
 use serde::{Deserialize, Serialize};
 use tokio::time::{Duration, Instant};
 
+use super::redis_clock::RedisClock;
 use crate::{
     order::Order,
     product::Product,
     run_id::RunId,
     stock::{
         idempotency::{IdempotencyRecord, StoredResult},
-        redis::{answer_key, decode, refused},
+        redis::{TimedResult, answer_key, refused},
     },
 };
 use locklab_locks::{
@@ -26,8 +27,8 @@ use locklab_locks::{
 };
 
 /// KEYS: queue. ARGV: ticket, how many tickets may wait, how long the request waits and how long
-/// its work takes, in ms. Returns how many tickets wait before this one, and when this one expires;
-/// without that time if the ticket was rejected. The list itself expires with its last ticket, so a
+/// its work takes, in ms. Returns how many tickets wait before this one, when this one expires
+/// unless it was rejected, and the time in µs. The list itself expires with its last ticket, so a
 /// queue without a consumer is removed.
 ///
 /// The last expired ticket goes when the new one is in. While a slot of a cluster is being moved,
@@ -46,21 +47,21 @@ static ENQUEUE: LazyLock<Script> = LazyLock::new(|| {
             if not is_last_expired then redis.call('LPOP', KEYS[1]) end
         end
         local is_late = length * tonumber(ARGV[4]) > wait
-        if length >= tonumber(ARGV[2]) or is_late then return {length, false} end
+        if length >= tonumber(ARGV[2]) or is_late then return {length, false, 0} end
         local ends = string.format('%.0f', ms + wait)
         local left = redis.call('PTTL', KEYS[1])
         redis.call('RPUSH', KEYS[1], ends .. ' ' .. ARGV[1])
         if is_last_expired then redis.call('LPOP', KEYS[1]) end
         redis.call('PEXPIRE', KEYS[1], math.max(wait + 1000, left))
-        return {length, ends}
+        return {length, ends, now[1] * 1000000 + now[2]}
         ",
     )
 });
 
 /// KEYS: queue. ARGV: the entry that was answered, or '', the channel of its request, and the entry
 /// that is being served, or ''. Removes the answered entry, and expired ones before the next.
-/// Returns the first entry that waits to be served, and for how long it is valid, in ms. An emptied
-/// list is not read again, for the reason given at [`ENQUEUE`].
+/// Returns the first entry that waits to be served, for how long it is valid in ms, and the time in
+/// µs. An emptied list is not read again, for the reason given at [`ENQUEUE`].
 static NEXT: LazyLock<Script> = LazyLock::new(|| {
     Script::new(
         r"
@@ -78,12 +79,12 @@ static NEXT: LazyLock<Script> = LazyLock::new(|| {
             if ARGV[3] ~= '' and head == ARGV[3] then
                 place = place + 1
             elseif left >= 0 then
-                return {head, left}
+                return {head, left, now[1] * 1000000 + now[2]}
             else
                 length = length - redis.call('LREM', KEYS[1], 1, head)
             end
         end
-        return {false, false}
+        return {false, false, 0}
         ",
     )
 });
@@ -148,6 +149,7 @@ pub struct Head {
     pub ticket: Ticket,
     /// When the request gives up: afterwards, the ticket must not be sold.
     pub deadline: Instant,
+    pub clock: RedisClock,
 }
 
 impl Head {
@@ -160,7 +162,7 @@ impl Head {
 #[derive(Debug)]
 pub enum Enqueued {
     /// The ticket is in the queue, behind this many others.
-    Waiting(Entry, u64),
+    Waiting(Entry, u64, RedisClock),
     /// The ticket was rejected, because this many are already waiting.
     Full(u64),
 }
@@ -218,11 +220,13 @@ impl Tickets {
         let mut join = ScriptCall::of(&ENQUEUE, 1);
         join.arg(self.queue(product)).arg(&ticket_text).arg(self.capacity);
         join.arg(wait.as_millis() as u64).arg(ticket.delay_us as f64 / 1_000.0);
-        let (before, deadline): (u64, Option<String>) =
+        let sent_at = Instant::now();
+        let (before, deadline, now_us): (u64, Option<String>, u64) =
             self.redis.script(Op::Enqueue, &join).await?;
         Ok(match deadline {
             Some(deadline) => {
-                Enqueued::Waiting(Entry(format!("{deadline} {ticket_text}").into()), before)
+                let entry = Entry(format!("{deadline} {ticket_text}").into());
+                Enqueued::Waiting(entry, before, RedisClock::new(now_us, sent_at))
             }
             None => Enqueued::Full(before),
         })
@@ -257,7 +261,7 @@ impl Tickets {
             next.arg(served.map(Head::bytes).unwrap_or_default());
             let sent_at = Instant::now();
             // The time of another program's entry may be beyond all numbers.
-            let (entry, left): (Option<Vec<u8>>, Option<i64>) =
+            let (entry, left, now_us): (Option<Vec<u8>>, Option<i64>, u64) =
                 self.redis.script(Op::Next, &next).await?;
             let (Some(entry), Some(left)) = (entry, left) else { return Ok(None) };
             let deadline = sent_at + Duration::from_millis(left.max(0).unsigned_abs());
@@ -266,7 +270,8 @@ impl Tickets {
             let entry = Entry(entry);
             if let Some(Ok(mut ticket)) = ticket {
                 ticket.key.product = product.clone();
-                return Ok(Some(Head { entry, ticket, deadline }));
+                let clock = RedisClock::new(now_us, sent_at);
+                return Ok(Some(Head { entry, ticket, deadline, clock }));
             }
             // Another program wrote this entry. It is removed, so that it does not block the queue.
             tracing::warn!(%product, "removed an invalid queue entry");
@@ -278,14 +283,15 @@ impl Tickets {
     ///
     /// # Errors
     /// Redis could not be read.
-    pub async fn answer(
+    pub(crate) async fn answer(
         &self,
         key: &IdempotencyRecord,
-    ) -> Result<Option<StoredResult>, BackendError> {
+    ) -> Result<Option<TimedResult>, BackendError> {
         let mut get = redis::cmd("GET");
         get.arg(answer_key(&self.redis, key));
         let stored: Option<String> = self.redis.command(Op::Answer, &get).await?;
-        stored.filter(|text| text.starts_with('{')).map(|text| decode(&text)).transpose()
+        let stored = stored.filter(|text| text.starts_with('{'));
+        stored.map(|text| serde_json::from_str(&text).map_err(refused)).transpose()
     }
 
     /// Deletes the answer to a ticket that was enqueued exactly once, after its request has read

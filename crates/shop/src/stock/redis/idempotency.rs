@@ -2,6 +2,7 @@
 //! that a reset invalidates the stored result.
 
 use async_trait::async_trait;
+use serde::{Deserialize, Serialize};
 use tokio::time::Duration;
 
 use super::{RedisStock, scripts};
@@ -55,12 +56,47 @@ pub fn decode(text: &str) -> Result<StoredResult, BackendError> {
     serde_json::from_str(text).map_err(refused)
 }
 
+/// What the consumer of a queue has measured for an order.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub(crate) struct ServiceTimes {
+    /// When it began to serve the order, by the clock of Redis.
+    pub started_us: u64,
+    pub work_us: u64,
+}
+
+/// A result as it is stored. A reader that expects only the result ignores the times.
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) struct TimedResult {
+    #[serde(flatten)]
+    pub result: StoredResult,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub times: Option<ServiceTimes>,
+}
+
+impl TimedResult {
+    pub(super) fn encode(&self) -> Result<String, BackendError> {
+        serde_json::to_string(self).map_err(refused)
+    }
+}
+
 /// The error for a rejection by Redis. Malformed data or replies count as one.
 pub fn refused(cause: impl Into<Cause>) -> BackendError {
     BackendError::Refused { backend: "redis", cause: cause.into() }
 }
 
 impl RedisStock {
+    /// Stores a result, unless there is one. Returns the one that counts.
+    pub(crate) async fn conclude_timed(
+        &self,
+        key: &IdempotencyRecord,
+        result: &TimedResult,
+    ) -> Result<StoredResult, BackendError> {
+        let mut conclude = ScriptCall::of(&scripts::CONCLUDE_ORDER, 1);
+        conclude.arg(answer_key(&self.redis, key)).arg(result.encode()?).arg(ttl_ms(key));
+        let stored: String = self.redis.script(Op::Answer, &conclude).await?;
+        decode(&stored)
+    }
+
     /// The key of the list that names the results of a product.
     fn result_index_key<'a>(&'a self, product: &'a Product) -> RedisKey<'a, &'a Product> {
         self.redis.key("answers:", product)
@@ -118,10 +154,7 @@ impl IdempotencyStore for RedisStock {
         key: &IdempotencyRecord,
         answer: StoredResult,
     ) -> Result<StoredResult, BackendError> {
-        let mut conclude = ScriptCall::of(&scripts::CONCLUDE_ORDER, 1);
-        conclude.arg(answer_key(&self.redis, key)).arg(encode(&answer)?).arg(ttl_ms(key));
-        let stored: String = self.redis.script(Op::Answer, &conclude).await?;
-        decode(&stored)
+        self.conclude_timed(key, &TimedResult { result: answer, times: None }).await
     }
 
     async fn abandon(&self, key: &IdempotencyRecord) -> Result<(), BackendError> {

@@ -158,7 +158,7 @@ impl Term<'_> {
             time::sleep(RETRY_DELAY).await;
         } else {
             consumers.log_error(product, &error, "the data store rejected a queued order");
-            consumers.conclude(&head.ticket, Outcome::Error, ItemResult::default()).await?;
+            consumers.conclude(&head.ticket, Outcome::Error, ItemResult::default(), None).await?;
             self.completed = Some(head);
         }
         Ok(())
