@@ -58,7 +58,9 @@ pub struct Workload {
 
 /// One run of a workload.
 struct Sample {
-    began: Instant,
+    /// Sales per second, without the start-up and the wait for the last responses. On a hot key,
+    /// clients contend differently until all of them wait.
+    steady_throughput: f64,
     stats: RunStats,
     /// The server's CPU time.
     cpu: Duration,
@@ -115,22 +117,21 @@ impl Workload {
         }
     }
 
-    /// Measures one round.
+    /// Measures one round. It is extended to twice the shortest sample, because there are only a
+    /// few rounds.
     pub async fn sample(&mut self, duration: Duration) -> Result<(), Cause> {
-        let Sample { stats, cpu, clients, .. } = self.valid_run(duration, COOL_DOWN).await?;
-        self.throughput.push(stats.sold / stats.seconds);
-        self.cpu.push(cpu.as_secs_f64() * 1e6 / stats.sold);
-        self.latencies.extend(clients.latencies());
+        let sample = self.valid_run(duration.max(2 * self.shortest_sample), COOL_DOWN).await?;
+        self.throughput.push(sample.steady_throughput);
+        self.cpu.push(sample.cpu.as_secs_f64() * 1e6 / sample.stats.sold);
+        self.latencies.extend(sample.clients.latencies());
         Ok(())
     }
 
-    /// Measures sales per second in a short sample. It leaves out the ramp-up and the wait for the
-    /// last responses, which would distort it. The server must have no history to write afterwards.
+    /// Measures sales per second in a short sample. The server must have no history to write
+    /// afterwards.
     pub async fn steady_throughput(&self, duration: Duration) -> Result<f64, Cause> {
         let duration = duration.max(self.shortest_sample);
-        let Sample { began, clients, .. } = self.valid_run(duration, Duration::ZERO).await?;
-        let steady = began + duration / 5..began + duration;
-        Ok(clients.sales_in(&steady) as f64 / (steady.end - steady.start).as_secs_f64())
+        Ok(self.valid_run(duration, Duration::ZERO).await?.steady_throughput)
     }
 
     /// A quantile of the latency over all rounds, in ms.
@@ -161,7 +162,11 @@ impl Workload {
                     format!("only {} of {} requests sold", stats.sold, stats.responses).into()
                 );
             }
-            Ok::<_, Cause>(Sample { began, stats, cpu: cpu()?.saturating_sub(before), clients })
+            let steady = began + duration / 5..began + duration;
+            let seconds = (steady.end - steady.start).as_secs_f64();
+            let steady_throughput = clients.sales_in(&steady) as f64 / seconds;
+            let cpu = cpu()?.saturating_sub(before);
+            Ok::<_, Cause>(Sample { steady_throughput, stats, cpu, clients })
         };
         time::timeout(duration + DRAIN, run).await.map_err(|_| "a request timed out")?
     }
