@@ -4,6 +4,8 @@ mod allocation_budget;
 mod audit;
 mod audit_across_machines;
 mod carts;
+#[cfg(feature = "slow-tests")]
+mod handoff_round_trips;
 mod idempotency;
 mod out_of_space;
 mod queue;

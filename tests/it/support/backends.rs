@@ -102,15 +102,14 @@ impl Backends {
         self.server_at(&self.redis.url(), arguments)
     }
 
-    /// A Locklab that reaches every backend through a proxy; of Redlock, only the first node.
-    pub async fn server_behind_proxies(
+    /// The flags of all backends, with each server's address replaced by what `route` returns.
+    pub async fn flags_through(
         &self,
-        arguments: &[&str],
-    ) -> (Server, Vec<(Backend, Proxy)>) {
+        mut route: impl AsyncFnMut(Backend, &str) -> String,
+    ) -> Vec<String> {
         let mysql = format!("{}?ssl-mode=DISABLED", self.mysql.url);
-        let mut urls = Vec::new();
-        let mut proxies = Vec::new();
-        for (backend, flag, url) in [
+        let mut flags = Vec::new();
+        for (backend, flag, urls) in [
             (Backend::Redis, "redis-url", self.redis.url()),
             (Backend::Redlock, "redlock-urls", self.redlock_urls()),
             (Backend::Etcd, "etcd-endpoints", self.etcd.endpoints()),
@@ -118,14 +117,37 @@ impl Backends {
             (Backend::Postgres, "postgres-url", self.postgres.url.clone()),
             (Backend::MySql, "mysql-url", mysql),
         ] {
-            let address =
-                url.split(['@', '/', ',']).find(|part| part.contains("127.0.0.1:")).unwrap();
-            let proxy = Proxy::start(address).await;
-            urls.push(format!("--{flag}={}", url.replacen(address, &proxy.address, 1)));
-            proxies.push((backend, proxy));
+            let mut routed = format!("--{flag}=");
+            for part in urls.split_inclusive(['@', '/', ',']) {
+                let address = part.trim_end_matches(['/', ',']);
+                routed += &match address.starts_with("127.0.0.1:") {
+                    true => part.replace(address, &route(backend, address).await),
+                    false => part.to_owned(),
+                };
+            }
+            flags.push(routed);
         }
-        let urls: Vec<&str> = urls.iter().map(String::as_str).collect();
-        (Server::start(&[&urls, arguments].concat()), proxies)
+        flags
+    }
+
+    /// A Locklab that reaches every backend through a proxy; of Redlock, only the first node.
+    pub async fn server_behind_proxies(
+        &self,
+        arguments: &[&str],
+    ) -> (Server, Vec<(Backend, Proxy)>) {
+        let mut proxies: Vec<(Backend, Proxy)> = Vec::new();
+        let route = async |backend, address: &str| {
+            if proxies.iter().any(|(known, _)| *known == backend) {
+                return address.to_owned();
+            }
+            let proxy = Proxy::start(address).await;
+            let address = proxy.address.clone();
+            proxies.push((backend, proxy));
+            address
+        };
+        let flags = self.flags_through(route).await;
+        let flags: Vec<&str> = flags.iter().map(String::as_str).collect();
+        (Server::start(&[&flags, arguments].concat()), proxies)
     }
 
     /// A Locklab that reaches its Redis through `redis_url`.
