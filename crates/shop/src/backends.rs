@@ -36,6 +36,7 @@ pub struct Database {
 }
 
 /// The clients of all configured servers.
+#[derive(Clone)]
 pub struct Backends {
     /// The Redis that holds the stock, and the locks that need only one Redis.
     pub redis: Arc<RedisClient>,
@@ -225,14 +226,18 @@ impl Backends {
     }
 
     /// The sessions that hold the locks of a strategy, if sessions of a database do.
-    fn sessions(&self, strategy: &Strategy) -> Option<&SqlClient> {
-        let database = match strategy.backend {
-            _ if strategy.family != Family::Lock => return None,
-            Backend::Postgres => &self.postgres,
-            Backend::MySql => &self.mysql,
-            _ => return None,
-        };
-        Some(&database.as_ref().ok()?.locks)
+    pub(crate) fn sessions(&self, strategy: &Strategy) -> Option<&SqlClient> {
+        let database = self.database(strategy.backend)?;
+        (strategy.family == Family::Lock).then_some(&database.locks)
+    }
+
+    /// The pools of a backend, if it is a configured database.
+    pub(crate) fn database(&self, backend: Backend) -> Option<&Database> {
+        match backend {
+            Backend::Postgres => self.postgres.as_ref().ok(),
+            Backend::MySql => self.mysql.as_ref().ok(),
+            _ => None,
+        }
     }
 
     /// Whether all servers that a strategy needs are configured, in whatever state they are.

@@ -18,6 +18,7 @@ mod lock_scope;
 mod locked_purchase;
 pub mod metrics;
 mod mistakes;
+pub(crate) mod queue_timeout;
 pub mod recent_products;
 mod release;
 pub mod reset;
@@ -40,6 +41,7 @@ use self::{
     wait_observer::WaitObserver,
 };
 use crate::{
+    backends::Backends,
     history::{EventKind, recorder::Recorder},
     lock_free::{Dependencies, oversell_attribution::Oversells},
     order::{
@@ -60,7 +62,6 @@ use crate::{
     strategy_key::{StrategyKey, StrategyMap},
 };
 use locklab_locks::{
-    clients::redis::RedisClient,
     error::BackendError,
     lease::{claims::Claims, manager::LockManager},
     mistake::Mistake,
@@ -90,7 +91,7 @@ pub enum LookupError {
 pub struct Shop {
     strategies: StrategyMap<StrategyImpl>,
     stocks: Stocks,
-    redis: Arc<RedisClient>,
+    backends: Backends,
     fifo_queues: LockQueues,
     attempt_limits: StrategyMap<AttemptLimit>,
     resets: Resets,
@@ -117,7 +118,7 @@ impl Shop {
     pub fn new(dependencies: &Dependencies<'_>) -> Self {
         Self {
             strategies: StrategyMap::from_fn(|strategy| dependencies.build(strategy)),
-            redis: Arc::clone(&dependencies.backends.redis),
+            backends: dependencies.backends.clone(),
             stocks: Stocks::new(dependencies.backends, dependencies.history, dependencies.keep),
             fifo_queues: fifo::queues(),
             attempt_limits: StrategyMap::default(),
@@ -202,7 +203,7 @@ impl Shop {
     }
 
     async fn run(&self, strategy: StrategyKey, order: &Order) -> (Receipt, Option<bool>) {
-        let observer = WaitObserver::new(strategy, order, &self.metrics);
+        let observer = WaitObserver::new(strategy, order, &self.metrics, &self.backends);
         let receipt = self.sell(strategy, order, &observer).await;
         self.complete(strategy, order, receipt, observer.is_contended())
     }
@@ -262,6 +263,13 @@ impl Shop {
                 receipt.paused = order.faults.paused();
             }
         }
+        // A wait for a connection can also end a read or a write.
+        if let Some(failure) = &mut receipt.failure
+            && failure.outcome() == Outcome::Busy
+        {
+            observer.diagnose(failure).await;
+            receipt.outcome = failure.outcome();
+        }
         recorder.end(&completion_event(&receipt));
         if receipt.outcome.is_decided() && !matches!(receipt.failure, Some(Failure::Absent(_))) {
             for Item { product, .. } in &order.items {
@@ -285,7 +293,7 @@ impl Shop {
             && order.faults.mistake() != Some(Mistake::FailOpen)
         {
             for Item { product, .. } in &order.items {
-                self.redis.ensure_healthy(&format!("{}/{product}", row.store.name()))?;
+                self.backends.redis.ensure_healthy(&format!("{}/{product}", row.store.name()))?;
             }
         }
         Ok(stock)

@@ -11,7 +11,7 @@ use std::{
 
 use tokio::{
     sync::{Notify, watch},
-    time::{self, Duration},
+    time::{self, Duration, Instant},
 };
 
 use crate::{
@@ -48,6 +48,8 @@ pub(super) struct ClientState {
     pub(super) status: watch::Sender<ServerStatus>,
     /// A known cause of timeouts and its fix, which errors end with.
     pub(super) timeout_hint: parking_lot::Mutex<Option<Arc<str>>>,
+    /// When a probe last passed. Except for Redis, the reply to any command counts too.
+    pub(super) replied_at: parking_lot::Mutex<Option<Instant>>,
     /// Consecutive access denials; 0 unless access is currently denied.
     consecutive_denials: AtomicU32,
     /// Whether the next probe must check permissions: at startup, and after a denial.
@@ -56,7 +58,7 @@ pub(super) struct ClientState {
     /// The last out-of-space error and its time. A probe cannot detect this, because reads still
     /// work.
     #[cfg(feature = "sql")]
-    full: parking_lot::Mutex<Option<(time::Instant, Arc<str>)>>,
+    full: parking_lot::Mutex<Option<(Instant, Arc<str>)>>,
 }
 
 impl ClientState {
@@ -69,6 +71,7 @@ impl ClientState {
             probe_trigger: Notify::default(),
             status,
             timeout_hint: parking_lot::Mutex::default(),
+            replied_at: parking_lot::Mutex::default(),
             consecutive_denials: AtomicU32::default(),
             #[cfg(any(feature = "etcd", feature = "redis", feature = "zookeeper"))]
             needs_full_check: true.into(),
@@ -161,6 +164,9 @@ impl ClientState {
         };
         self.consecutive_denials.store(consecutive_denials, Ordering::Relaxed);
         self.metrics.up.set(f64::from(u8::from(new_status.is_healthy())));
+        if new_status.is_healthy() {
+            *self.replied_at.lock() = Some(Instant::now());
+        }
         let backend = self.name();
         let previous = self.status.send_replace(new_status.clone());
         match new_status {
@@ -204,11 +210,15 @@ impl ClientState {
     pub(super) fn record<T>(
         &self,
         op: super::metrics::Op,
-        started: time::Instant,
+        started: Instant,
         result: Result<T, BackendError>,
     ) -> Result<T, BackendError> {
         self.metrics.request(op, started.elapsed(), result.is_ok());
-        self.circuit.record(!result.as_ref().is_err_and(BackendError::is_outage));
+        let has_replied = !result.as_ref().is_err_and(BackendError::is_outage);
+        self.circuit.record(has_replied);
+        if has_replied {
+            *self.replied_at.lock() = Some(Instant::now());
+        }
         result
     }
 }
@@ -217,7 +227,7 @@ impl ClientState {
 impl ClientState {
     /// Records that the backend rejected a write because it is full, and its message.
     pub(super) fn record_out_of_space(&self, reason: Arc<str>) {
-        *self.full.lock() = Some((time::Instant::now(), reason));
+        *self.full.lock() = Some((Instant::now(), reason));
     }
 
     /// The status of a backend that serves reads: healthy, unless it recently reported being full.
@@ -248,7 +258,7 @@ impl ClientState {
         reply: impl Future<Output = Result<T, E>>,
         classify: impl FnOnce(E) -> Result<T, BackendError>,
     ) -> Result<T, BackendError> {
-        let started = time::Instant::now();
+        let started = Instant::now();
         let result = match super::backend_timeout::backend_timeout(timeout, reply).await {
             Ok(reply) => reply.or_else(classify),
             Err(elapsed) => Err(self.unknown(Kind::Timeout, elapsed)),
@@ -259,8 +269,6 @@ impl ClientState {
 
 #[cfg(all(test, feature = "sql"))]
 mod tests {
-    use tokio::time::Instant;
-
     use super::*;
     use crate::clients::metrics::{BackendKind, Op};
 

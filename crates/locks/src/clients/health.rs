@@ -2,9 +2,20 @@
 
 use std::{fmt, sync::Arc};
 
-use tokio::sync::watch;
+use tokio::{
+    sync::watch,
+    time::{self, Duration},
+};
 
-use crate::clients::{circuit, client_state::ClientState, status::ServerStatus};
+use crate::{
+    clients::{circuit, client_state::ClientState, status::ServerStatus},
+    error::BackendError,
+};
+
+/// For how long a reply shows that the server responds. It also limits the rate of probes.
+const REPLY_TTL: Duration = Duration::from_millis(100);
+/// The longest wait for a probe, whose own timeout may allow for a migration.
+const PROBE_WAIT_MAX: Duration = Duration::from_secs(15);
 
 /// The health of a server. Reading it sends no request. The supervisor keeps probing the server
 /// while a `Health` exists.
@@ -34,6 +45,25 @@ impl Health {
     #[must_use]
     pub fn is_up(&self) -> bool {
         self.status.borrow().is_healthy()
+    }
+
+    /// Fails unless the server responds now. Without a recent reply, this waits for a health probe,
+    /// which all callers share, and which needs no pooled connection. Internal to Locklab.
+    #[doc(hidden)]
+    pub async fn check(&self) -> Result<(), BackendError> {
+        let client_state = &self.client_state;
+        let mut status = client_state.status.subscribe();
+        let has_replied = client_state.replied_at.lock().is_some_and(|at| at.elapsed() < REPLY_TTL);
+        if self.is_up() && !has_replied {
+            client_state.probe_trigger.notify_one();
+            if time::timeout(PROBE_WAIT_MAX, status.changed()).await.is_err() {
+                return Err(client_state.unavailable("the health check timed out"));
+            }
+        }
+        match self.status().reason() {
+            Some(reason) => Err(client_state.unavailable(&**reason)),
+            None => Ok(()),
+        }
     }
 
     /// The state of the circuit breaker.

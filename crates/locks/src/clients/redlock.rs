@@ -268,6 +268,25 @@ impl RedlockClient {
         self.clients.first()?.health().timeout_hint()
     }
 
+    /// The error for a missing quorum of replies. It is `Unknown` if a node may have executed the
+    /// command without replying. Internal to Locklab.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn no_quorum_error<T>(&self, answers: Vec<Result<T, BackendError>>) -> BackendError {
+        let backend = "redlock";
+        let total = answers.len();
+        let errors: Vec<_> = answers.into_iter().filter_map(Result::err).collect();
+        // Each node's error would repeat the hint.
+        let hint = self.timeout_hint().map(|hint| format!(". {hint}")).unwrap_or_default();
+        let causes: Vec<_> = errors.iter().map(|it| it.to_string().replace(&hint, "")).collect();
+        let answered = total - errors.len();
+        let cause = format!("{answered} of {total} nodes responded; {}{hint}", causes.join("; "));
+        match errors.iter().any(BackendError::is_unknown) {
+            true => BackendError::Unknown { backend, cause: cause.into() },
+            false => BackendError::Unavailable { backend, cause: cause.into() },
+        }
+    }
+
     /// Counts the votes of an acquire or extend round.
     pub fn count_votes(&self, granted: usize, refused: usize, failed: usize) {
         for (counter, votes) in self.votes.iter().zip([granted, refused, failed]) {

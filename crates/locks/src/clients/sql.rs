@@ -263,10 +263,24 @@ impl SqlClient {
             }
             Err(_) => {
                 client_state.metrics.pool_timeouts.increment(1);
-                let reason = client_state.with_hint("the connection pool is exhausted");
-                Err(BackendError::no_capacity(self.name(), reason))
+                Err(self.exhausted_error())
             }
         }
+    }
+
+    /// Whether every connection is in use. Internal to Locklab.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_exhausted(&self) -> bool {
+        self.sessions.lock().now >= self.pool_size
+    }
+
+    /// The error of a caller that got no connection in time. Internal to Locklab.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn exhausted_error(&self) -> BackendError {
+        let reason = self.client_state.with_hint("the connection pool is exhausted");
+        BackendError::no_capacity(self.name(), reason)
     }
 
     /// Takes a connection from the pool within the timeout, for a question that waits for no lock.

@@ -160,34 +160,9 @@ impl RedlockLock {
     /// The answers, if a majority of nodes has answered.
     fn majority<T>(&self, answers: Vec<Result<T, BackendError>>) -> Result<Vec<T>, BackendError> {
         if answers.iter().filter(|answer| answer.is_ok()).count() < self.nodes.quorum() {
-            return Err(self.no_quorum_error(answers));
+            return Err(self.nodes.no_quorum_error(answers));
         }
         Ok(answers.into_iter().flatten().collect())
-    }
-
-    /// The error for a missing quorum of replies. It is `Unknown` if a node may have executed the
-    /// command without replying.
-    fn no_quorum_error<T>(&self, answers: Vec<Result<T, BackendError>>) -> BackendError {
-        let backend = "redlock";
-        let total = answers.len();
-        let mut causes = Vec::new();
-        let mut is_unknown = false;
-        for error in answers.into_iter().filter_map(Result::err) {
-            is_unknown |= error.is_unknown();
-            causes.push(error.to_string());
-        }
-        let answered = total - causes.len();
-        // Each cause would repeat the hint.
-        let causes = match self.nodes.timeout_hint() {
-            Some(hint) => format!(". {hint}"),
-            None => format!("; {}", causes.join("; ")),
-        };
-        let cause = format!("{answered} of {total} nodes responded{causes}").into();
-        if is_unknown {
-            BackendError::Unknown { backend, cause }
-        } else {
-            BackendError::Unavailable { backend, cause }
-        }
     }
 }
 
@@ -222,7 +197,7 @@ impl Lock for RedlockLock {
             });
         }
         if votes.granted + votes.refused < self.nodes.quorum() {
-            let error = self.no_quorum_error(answers);
+            let error = self.nodes.no_quorum_error(answers);
             return Err(if is_settled { error } else { error.into_unknown() });
         }
         // A majority replied, but neither grants nor rejections have a majority.
@@ -247,7 +222,7 @@ impl Lock for RedlockLock {
             // The nodes without the claim may grant the lock to another caller.
             return Ok(None);
         }
-        Err(self.no_quorum_error(answers))
+        Err(self.nodes.no_quorum_error(answers))
     }
 
     async fn release(&self, claim: &Claim) -> Result<ReleaseOutcome, BackendError> {
@@ -261,7 +236,7 @@ impl Lock for RedlockLock {
         let failed = answers.iter().filter(|answer| answer.is_err()).count();
         if freed + failed >= self.nodes.quorum() {
             // The silent nodes may have voted for this claim, so that it was the holder until now.
-            return Err(self.no_quorum_error(answers).into_unknown());
+            return Err(self.nodes.no_quorum_error(answers).into_unknown());
         }
         Ok(if stolen > 0 { ReleaseOutcome::Stolen } else { ReleaseOutcome::Expired })
     }
@@ -276,7 +251,7 @@ impl Lock for RedlockLock {
             self.release_on_nodes(claim, true).await;
         }
         if answers.iter().any(Result::is_err) {
-            return Err(self.no_quorum_error(answers).into_unknown());
+            return Err(self.nodes.no_quorum_error(answers).into_unknown());
         }
         Ok(if freed > 0 { ReleaseOutcome::Released } else { ReleaseOutcome::Expired })
     }

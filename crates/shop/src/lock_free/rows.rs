@@ -20,7 +20,7 @@ use crate::{
         receipt::{Failure, Receipt, failed_at},
         span,
     },
-    shop::{contention::Waiting, wait_observer::WaitObserver},
+    shop::{contention::Waiting, queue_timeout, wait_observer::WaitObserver},
     stock::{
         Stock, WriteOutcome,
         ledger::{ItemResult, Sold, StockSnapshot},
@@ -134,11 +134,14 @@ impl Rows {
         // Apart from that, the buyer has waited for the rows.
         attempts.lock().spent += faults.paused() - paused;
         let read = read.ok_or_else(client_gone_error).and_then(|read| read);
-        let read = read.map_err(failed_at(Step::Read));
+        let mut read = read.map_err(failed_at(Step::Read));
         if let Some(observer) = observer {
             waiting.iter().for_each(|waiting| observer.check_queue(waiting));
-            if read.as_ref().is_err_and(is_row_conflict) {
-                observer.set_contended();
+            if let Err(failure) = &mut read {
+                observer.diagnose(failure).await;
+                if is_row_conflict(failure) {
+                    observer.set_contended();
+                }
             }
             observer.record_wait(read.as_ref().map(|_| true), wait_started.elapsed());
         }
@@ -173,10 +176,7 @@ impl Rows {
         }
         let products = order.items.iter().map(|item| item.product.clone()).collect();
         let permit = self.admission.admit(products, until, &order.patience.gone).await;
-        permit.map(Some).ok_or_else(|| BackendError::Contended {
-            backend: self.client.name(),
-            cause: "earlier purchases were still waiting for the row".into(),
-        })
+        permit.map(Some).ok_or_else(|| queue_timeout::in_product_queue(self.client.name()))
     }
 
     /// Reads the rows of all items. If they stay locked, the result has their transaction.

@@ -10,6 +10,7 @@ use super::{
     attempt::{LastAttempt, LockRequest, NewLease},
     fifo::{LeaseRequirements, QueuePermit},
     locked_purchase::LockedPurchase,
+    queue_timeout::is_in_product_queue,
 };
 use crate::{
     lock_free::note_grant,
@@ -140,15 +141,16 @@ impl LockedPurchase<'_> {
             true => self.wait_in_fifo(item, until).await,
             false => FifoWait::default(),
         };
-        let acquisition = match acquisition {
+        let mut acquisition = match acquisition {
             Some(acquisition) => acquisition,
             None => self.contend(item, product, until, group).await,
         };
         // A queue grants the lock without saying whether the purchase had to wait for it.
         let has_queue = self.manager.lock().has_queue();
-        if fifo_permit.is_some() || has_queue && order.patience.policy == RetryPolicy::Notify {
+        if self.uses_fifo(group) || has_queue && order.patience.policy == RetryPolicy::Notify {
             self.observer.check_queue(&waiter_guard);
         }
+        self.diagnose(&mut acquisition).await;
         let lease = self.conclude(acquisition, started)?;
         let holding = (has_queue || fifo_permit.is_some()).then(|| waiter_guard.hold());
         waiter_guard.granted();
@@ -167,8 +169,7 @@ impl LockedPurchase<'_> {
     /// holder has left it.
     async fn wait_in_fifo(&self, item: usize, until: Instant) -> FifoWait {
         let Some(mut fifo_permit) = self.fifo_permit(item, until).await else {
-            self.observer.set_contended();
-            let result = self.check_for_outage(item).await.map(|()| None);
+            let result = Err(self.product_queue_timeout());
             return FifoWait {
                 fifo_permit: None,
                 acquisition: Some(Acquisition { result, retries: 0 }),
@@ -182,18 +183,6 @@ impl LockedPurchase<'_> {
             Acquisition { result: Ok(Some(lease)), retries: 0 }
         });
         FifoWait { fifo_permit: Some(fifo_permit), acquisition }
-    }
-
-    /// Fails if the lock service does not respond: then contention did not cause the timeout.
-    async fn check_for_outage(&self, item: usize) -> Result<(), Failure> {
-        let lock = self.manager.lock();
-        if self.order.patience.gone.is_cancelled() || lock.is_dispensable() {
-            return Ok(());
-        }
-        match lock.time_left(&self.order.items[item].product).await {
-            Err(error) if error.is_outage() => Err(failed_at(Step::Acquire)(error)),
-            _ => Ok(()),
-        }
     }
 
     /// Waits in the FIFO queue until this request may compete for the lock. `None`: timed out.
@@ -230,6 +219,16 @@ impl LockedPurchase<'_> {
             acquisition.result = Err(failed_at(Step::Acquire)(error));
         }
         acquisition
+    }
+
+    /// Finds out why an acquisition has timed out in one of Locklab's queues. A lock that was busy
+    /// is no failure.
+    pub async fn diagnose(&self, acquisition: &mut Acquisition) {
+        let Err(failure) = &mut acquisition.result else { return };
+        self.observer.diagnose(failure).await;
+        if matches!(failure, Failure::Backend { error, .. } if is_in_product_queue(error)) {
+            acquisition.result = Ok(None);
+        }
     }
 
     /// Records an acquisition in the metrics and on the receipt, and returns its lease.

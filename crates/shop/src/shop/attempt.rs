@@ -85,8 +85,7 @@ impl<'a> LockRequest<'a> {
             // Boxed, so that other purchases need no room for it.
             admitted = Box::pin(admit).await.map_err(failed_at(Step::Acquire))?;
             if admitted.is_none() {
-                observer.set_contended();
-                return Ok(None);
+                return Err(self.purchase.product_queue_timeout());
             }
         }
         // Read before the lease is requested: see `Generation`.
@@ -115,6 +114,11 @@ impl<'a> LockRequest<'a> {
             if queue_limit.is_some_and(|limit| limit.gone.is_cancelled()) {
                 // A disconnect has ended the wait, which says nothing about the lock.
                 return Ok(None);
+            }
+            if is_self_limited && Instant::now() >= self.until {
+                // The wait may have ended in their admission, and never have reached the database.
+                self.record(acquired)?;
+                return Err(self.purchase.product_queue_timeout());
             }
             observer.set_contended();
             let can_wait =

@@ -65,7 +65,8 @@ impl Shop {
             let mut receipt = match begin(stock, strategy, order, name, ttl).await {
                 Ok((key, None)) => {
                     order.key = Some(key);
-                    let observer = WaitObserver::new(strategy, order, &self.metrics);
+                    let observer =
+                        WaitObserver::new(strategy, order, &self.metrics, &self.backends);
                     let receipt = self.sell(strategy, order, &observer).await;
                     is_contended = observer.is_contended();
                     receipt

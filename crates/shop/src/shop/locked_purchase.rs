@@ -2,19 +2,24 @@
 
 use crate::{
     history::recorder::OrderRecorder,
-    order::{Order, lease_owners::LeaseOwnerGuard, receipt::Receipt},
+    order::{
+        Order,
+        lease_owners::LeaseOwnerGuard,
+        receipt::{Failure, Receipt, failed_at},
+    },
     outcome::Violation,
     shop::{
         Shop,
         contention::Holding,
         fifo::{QueuePermit, TransferableLease},
         metrics::LockMetrics,
+        queue_timeout,
         wait_observer::WaitObserver,
     },
     stock::{Stock, sql::SqlStock},
     strategy_key::StrategyKey,
 };
-use locklab_locks::{lease::manager::LockManager, wait::pacing::Priority};
+use locklab_locks::{lease::manager::LockManager, step::Step, wait::pacing::Priority};
 
 /// An order in the critical section.
 pub struct LockedPurchase<'a> {
@@ -33,6 +38,13 @@ pub struct LockedPurchase<'a> {
 }
 
 impl LockedPurchase<'_> {
+    /// The failure of a wait behind other purchases that want the same lock.
+    pub fn product_queue_timeout(&self) -> Failure {
+        failed_at(Step::Acquire)(queue_timeout::in_product_queue(
+            self.strategy.row().backend.into(),
+        ))
+    }
+
     /// Records that a lease has outlived its deadline. Counted once for each order.
     pub fn violate(&mut self, violation: Violation) {
         if self.receipt.violation.is_none() {

@@ -146,7 +146,7 @@ impl LockedPurchase<'_> {
         let Self { strategy, order, manager, shop, stock, rows, metrics, observer, .. } = *self;
         let lock = GetThenSet::new(
             Arc::clone(manager.lock()),
-            Arc::clone(&shop.redis),
+            Arc::clone(&shop.backends.redis),
             strategy.row(),
             order,
         );
@@ -211,7 +211,8 @@ impl LockedPurchase<'_> {
                 recorder,
             };
             let until = started + order.patience.wait;
-            let acquisition = purchase.contend(0, buyer, until, group.as_ref()).await;
+            let mut acquisition = purchase.contend(0, buyer, until, group.as_ref()).await;
+            self.diagnose(&mut acquisition).await;
             let lease = self.conclude(acquisition, started)?;
             Some(vec![self.register_substitute(0, lease)])
         };

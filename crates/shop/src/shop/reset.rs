@@ -126,7 +126,7 @@ impl Shop {
             let is_scoped =
                 |id| lock_scope::needs_lineage(id) && self.lock_manager_of(id).is_some();
             let lineage = if strategies().any(is_scoped) {
-                lock_scope::lineage(&self.redis, product).await?
+                lock_scope::lineage(&self.backends.redis, product).await?
             } else {
                 String::new()
             };

@@ -6,6 +6,7 @@
 
 use tokio::time::Instant;
 
+use super::queue_timeout;
 use crate::{
     order::Order,
     product::Product,
@@ -116,10 +117,7 @@ async fn admit(
 ) -> Result<Permit, BackendError> {
     let products = order.items.iter().map(|item| item.product.clone()).collect();
     let permit = sql_stock.admission.admit(products, deadline, &order.patience.gone).await;
-    permit.ok_or_else(|| BackendError::Contended {
-        backend: sql_stock.client().name(),
-        cause: "earlier purchases were still waiting for the row".into(),
-    })
+    permit.ok_or_else(|| queue_timeout::in_product_queue(sql_stock.client().name()))
 }
 
 async fn decrement_stock(

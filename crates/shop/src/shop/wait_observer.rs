@@ -8,8 +8,10 @@ use tokio::time::Duration;
 use super::{
     contention::{Inside, Waiting},
     metrics::{Attempted, ShopMetrics},
+    queue_timeout::{self, is_in_product_queue},
 };
 use crate::{
+    backends::Backends,
     order::{Order, receipt::Failure},
     strategy_key::StrategyKey,
 };
@@ -21,12 +23,18 @@ pub struct WaitObserver<'a> {
     strategy: StrategyKey,
     order: &'a Order,
     metrics: &'a ShopMetrics,
+    backends: &'a Backends,
     is_contended: AtomicBool,
 }
 
 impl<'a> WaitObserver<'a> {
-    pub(super) fn new(strategy: StrategyKey, order: &'a Order, metrics: &'a ShopMetrics) -> Self {
-        Self { strategy, order, metrics, is_contended: AtomicBool::new(false) }
+    pub(super) fn new(
+        strategy: StrategyKey,
+        order: &'a Order,
+        metrics: &'a ShopMetrics,
+        backends: &'a Backends,
+    ) -> Self {
+        Self { strategy, order, metrics, backends, is_contended: AtomicBool::new(false) }
     }
 
     /// Whether the purchase has found a lock held, or has waited behind another purchase.
@@ -48,6 +56,28 @@ impl<'a> WaitObserver<'a> {
     pub(crate) fn check_queue(&self, waiting: &Waiting<'_>) {
         if waiting.has_met_holder() {
             self.set_contended();
+        }
+    }
+
+    /// If the purchase has timed out in one of Locklab's queues, replaces `failure` by its cause.
+    pub(crate) async fn diagnose(&self, failure: &mut Failure) {
+        if let Failure::Backend { error, .. } = failure
+            && (error.is_no_capacity() || is_in_product_queue(error))
+        {
+            let Self { backends, strategy, order, .. } = *self;
+            let has_met_holder = self.is_contended();
+            // Boxed, so that other purchases need no room for it.
+            Box::pin(queue_timeout::diagnose(
+                backends,
+                strategy.row(),
+                order,
+                has_met_holder,
+                error,
+            ))
+            .await;
+            if is_in_product_queue(error) {
+                self.set_contended();
+            }
         }
     }
 

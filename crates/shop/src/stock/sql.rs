@@ -89,7 +89,7 @@ impl SqlStock {
         let products = items.iter().map(|item| item.product.clone()).collect();
         let until = Instant::now() + self.client.timeout();
         let permit = self.admission.admit(products, until, &CancellationToken::new()).await;
-        let reason = "earlier purchases were still waiting for the row";
+        let reason = "earlier purchases of this product were still in progress";
         permit.map(Some).ok_or_else(|| BackendError::no_capacity(self.client.name(), reason))
     }
 

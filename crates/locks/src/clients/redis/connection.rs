@@ -42,6 +42,16 @@ impl RedisClient {
         Err(self.client_state.unavailable(&*self.client_state.reason()))
     }
 
+    /// [`Health::check`](crate::clients::health::Health::check) of the server with the keys of
+    /// `name`. Internal to Locklab.
+    #[doc(hidden)]
+    pub async fn check_health(&self, name: &str) -> Result<(), BackendError> {
+        match self.cluster.as_ref().and_then(|cluster| cluster.owner(slots::of_name(name))) {
+            Some(node) => node.client.health.check().await,
+            None => self.health.check().await,
+        }
+    }
+
     /// Why transactions are unavailable while other commands may work: the server rejects new
     /// connections.
     #[must_use]
