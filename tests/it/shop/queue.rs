@@ -55,6 +55,16 @@ async fn own_work_is_hold_time_and_not_wait() {
     assert_eq!([seconds(&receipts[0]), seconds(&receipts[1])], [[0.0, 1.0, 1.0], [1.0; 3]]);
 }
 
+#[tokio::test(start_paused = true)]
+async fn work_that_exceeds_the_wait_is_no_busy_lock() {
+    let shops = SimulatedShops::with_stock(Queue, 5).await;
+    for wait_ms in [0, 1_000, 2_000] {
+        let receipt = shops.purchase(0, waiting(&shops, wait_ms, 5_000, 2_000)).await;
+        assert_eq!(receipt.outcome, Outcome::Busy);
+        assert!(receipt.error().unwrap().contains("also covers `delay`"), "{receipt:?}");
+    }
+}
+
 /// Three buyers want more than can be served in time. The consumer does not work for those who will
 /// have left: it would never again be in time for anybody.
 #[tokio::test(start_paused = true)]

@@ -150,6 +150,14 @@ impl Queue {
         match answer.instrument(span::queue()).await {
             Ok(answer) if answer.order_id.as_ref().is_none_or(|id| id == order.id.as_str()) => {
                 receipt.accept(answer);
+                // Before the deadline, only the consumer says "busy": the work would end too late.
+                let lacks_time =
+                    receipt.wait < order.patience.wait || order.delay >= order.patience.wait;
+                let is_contended = observer.is_some_and(WaitObserver::is_contended);
+                let is_waiting = !order.patience.gone.is_cancelled();
+                if receipt.outcome == Outcome::Busy && lacks_time && is_waiting && !is_contended {
+                    receipt.fail(failed_at(Step::Enqueue)(work_exceeds_wait()));
+                }
             }
             Ok(answer) => receipt.repeat(answer, order.key.as_ref()),
             Err(failure) => receipt.fail(failure),
@@ -321,6 +329,12 @@ impl Queue {
         }
         Ok((None, false))
     }
+}
+
+fn work_exceeds_wait() -> BackendError {
+    let reason = "the work would not have ended within `wait`. Under lock=queue, send a `wait` that \
+        also covers `delay`";
+    BackendError::no_capacity("the queue", reason)
 }
 
 /// Moves the time since the consumer began to serve the order from its wait to its hold.

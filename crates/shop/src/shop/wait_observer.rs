@@ -38,7 +38,7 @@ impl<'a> WaitObserver<'a> {
     }
 
     /// Whether the purchase has found a lock held, or has waited behind another purchase.
-    pub(super) fn is_contended(&self) -> bool {
+    pub(crate) fn is_contended(&self) -> bool {
         self.is_contended.load(Ordering::Relaxed)
     }
 
