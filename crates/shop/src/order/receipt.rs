@@ -127,7 +127,8 @@ pub enum Failure {
     KeyReused(String),
     /// Another request with the same idempotency key is still in flight.
     #[error(
-        "a request with this Idempotency-Key is still in progress. Retry shortly to get its result"
+        "the result of this Idempotency-Key is not known yet. An earlier request is still in \
+         progress, or no connection was free to look it up. Retry shortly to get the result"
     )]
     KeyInUse,
 }
