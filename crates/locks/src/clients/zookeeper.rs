@@ -15,9 +15,10 @@ mod version;
 
 use std::sync::{Arc, atomic::Ordering};
 
+use parking_lot::Mutex;
 use tokio::{
     sync::watch,
-    time::{self, Duration},
+    time::{self, Duration, Instant},
 };
 use zookeeper_client::{Acls, Client, Connector, Error, SessionState};
 
@@ -37,9 +38,11 @@ use crate::{
     error::BackendError,
 };
 
-/// Why the ensemble is not available.
+/// Why there is no new session.
 const NO_SESSION: &str =
-    "no session is connected. ZooKeeper needs a majority of its servers to be up";
+    "no server has accepted a session. Either none is reachable, or they have no majority";
+/// Why the current session cannot be used.
+const DISCONNECTED: &str = "the session has lost its connection";
 /// Why the ensemble denies access.
 const AUTH_FAILED: &str =
     "authentication failed. Check the user name and password, as in user:password@host:port";
@@ -55,6 +58,8 @@ pub struct ZooKeeperClient {
     connector: Arc<EnsembleConnector>,
     /// The shared session, while it answers.
     session: watch::Receiver<Option<Client>>,
+    /// When it last stopped answering.
+    lost_at: Arc<Mutex<Option<Instant>>>,
     health: Health,
     client_state: Arc<ClientState>,
 }
@@ -68,7 +73,9 @@ impl ZooKeeperClient {
         let (sender, session) = watch::channel(None);
         let timeout = options.timeout;
         let connector = Arc::new(EnsembleConnector::new(options));
+        let lost_at = Arc::default();
         let supervisor = Supervisor {
+            lost_at: Arc::clone(&lost_at),
             connector: Arc::clone(&connector),
             session: sender,
             client_state: Arc::clone(&client_state),
@@ -81,7 +88,7 @@ impl ZooKeeperClient {
             }
         });
         time::timeout(timeout, health.until(true)).await.ok();
-        Self { connector, session, health, client_state }
+        Self { connector, session, lost_at, health, client_state }
     }
 
     /// The health of the ensemble.
@@ -111,6 +118,18 @@ impl ZooKeeperClient {
     pub fn session(&self) -> Result<Client, BackendError> {
         let session = self.session.borrow().clone();
         session.ok_or_else(|| self.client_state.not_sent(&*self.client_state.reason()))
+    }
+
+    /// Like [`Self::session`], but waits for a session that is moving to another server. Once an
+    /// outage has lasted for the timeout of a command, this fails at once.
+    pub(crate) async fn connected_session(&self) -> Result<Client, BackendError> {
+        let lost_at = *self.lost_at.lock();
+        if let Some(left) =
+            lost_at.and_then(|at| self.connector.options.timeout.checked_sub(at.elapsed()))
+        {
+            backend_timeout(left, self.session.clone().wait_for(Option::is_some)).await.ok();
+        }
+        self.session()
     }
 
     /// Opens a dedicated session that is never closed. Once dropped, it expires after the session
@@ -235,6 +254,7 @@ fn is_refusal(error: &Error) -> bool {
 struct Supervisor {
     connector: Arc<EnsembleConnector>,
     session: watch::Sender<Option<Client>>,
+    lost_at: Arc<Mutex<Option<Instant>>>,
     client_state: Arc<ClientState>,
 }
 
@@ -246,7 +266,7 @@ impl Supervisor {
                 opened = self.connector.open(|connector| connector) => match opened {
                     Ok(session) => {
                         self.monitor_session(&session).await;
-                        ServerStatus::Away(NO_SESSION.into())
+                        ServerStatus::Away("the session has ended".into())
                     }
                     Err(Error::AuthFailed) => ServerStatus::Refusing(AUTH_FAILED.into()),
                     Err(Error::NoAuth) => ServerStatus::Refusing(acl::PERMISSION_DENIED.into()),
@@ -285,7 +305,8 @@ impl Supervisor {
         match backend_timeout(self.connector.options.timeout, query).await {
             Ok(Ok(())) => self.connector.status(),
             Ok(Err(Error::NoAuth)) => ServerStatus::Refusing(acl::PERMISSION_DENIED.into()),
-            _ => ServerStatus::Away(NO_SESSION.into()),
+            Ok(Err(error)) => ServerStatus::Away(error.to_string().into()),
+            Err(_) => ServerStatus::Away("request timed out".into()),
         }
     }
 
@@ -297,7 +318,7 @@ impl Supervisor {
             // Without a connection, the question would wait for one.
             let status = match session.state() {
                 SessionState::SyncConnected => self.probe_session(session).await,
-                _ => ServerStatus::Away(NO_SESSION.into()),
+                _ => ServerStatus::Away(DISCONNECTED.into()),
             };
             self.publish(status.is_healthy().then(|| session.clone()), status);
             let state = tokio::select! {
@@ -324,6 +345,9 @@ impl Supervisor {
         let id = |session: &Option<Client>| session.as_ref().map(Client::session_id);
         self.session.send_if_modified(|current| {
             let is_new = id(current) != id(&session);
+            if is_new && session.is_none() {
+                *self.lost_at.lock() = Some(Instant::now());
+            }
             *current = session;
             is_new
         });

@@ -68,11 +68,12 @@ impl ZooKeeperLock {
     }
 
     /// The session of a claim: its own while that lives, and otherwise the shared one.
-    fn session(&self, claim: &Claim) -> Result<Client, BackendError> {
-        let dedicated_sessions = self.dedicated_sessions.lock().get(&claim.token).cloned();
-        let dedicated_sessions =
-            dedicated_sessions.filter(|session| !session.state().is_terminated());
-        dedicated_sessions.map_or_else(|| self.zookeeper.session(), Ok)
+    async fn session(&self, claim: &Claim) -> Result<Client, BackendError> {
+        let dedicated = self.dedicated_sessions.lock().get(&claim.token).cloned();
+        match dedicated.filter(|session| !session.state().is_terminated()) {
+            Some(session) => Ok(session),
+            None => self.zookeeper.connected_session().await,
+        }
     }
 
     /// Forgets a claim that has ended.
@@ -93,7 +94,7 @@ impl ZooKeeperLock {
             self.dedicated_sessions.lock().insert(claim.token.clone(), dedicated_sessions.clone());
             dedicated_sessions
         } else {
-            self.zookeeper.session()?
+            self.zookeeper.connected_session().await?
         };
         let attempt = match limit {
             Some(limit) => self.enqueue_in_session(&session, claim, limit).await,
@@ -343,7 +344,7 @@ impl Lock for ZooKeeperLock {
     async fn attempt(&self, claim: &Claim) -> Result<Attempt, BackendError> {
         // Under contention, most tries end here, and have written nothing.
         if self.hints.record_attempt(&claim.name) {
-            let session = self.zookeeper.session()?;
+            let session = self.zookeeper.connected_session().await?;
             if sequence_numbers::any(&self.contenders(Op::Acquire, &session, &claim.name).await?) {
                 return Ok(Attempt::Busy);
             }
@@ -361,7 +362,7 @@ impl Lock for ZooKeeperLock {
 
     async fn renew(&self, claim: &Claim) -> Result<Option<Instant>, BackendError> {
         let deadline = Instant::now() + claim.ttl;
-        let session = self.session(claim)?;
+        let session = self.session(claim).await?;
         let found = self.find(Op::Renew, &session, claim).await?;
         // A node of a session that has ended is listed until every server knows of that end.
         // Curator took such a node for its own (CURATOR-604).
@@ -371,7 +372,7 @@ impl Lock for ZooKeeperLock {
 
     async fn release(&self, claim: &Claim) -> Result<ReleaseOutcome, BackendError> {
         self.hints.record_release(&claim.name);
-        let session = self.session(claim)?;
+        let session = self.session(claim).await?;
         // If the answer to this deletion is lost, the next try lists all nodes.
         let known = self.nodes.lock().remove(&claim.token);
         if let Some(node) = known
@@ -399,7 +400,7 @@ impl Lock for ZooKeeperLock {
     }
 
     async fn clear(&self, name: &Name) -> Result<(), BackendError> {
-        let session = self.zookeeper.session()?;
+        let session = self.zookeeper.connected_session().await?;
         for node in self.all_contenders(Op::Clear, &session, name).await? {
             self.delete(Op::Clear, &session, name, &node).await?;
         }
@@ -407,7 +408,7 @@ impl Lock for ZooKeeperLock {
     }
 
     async fn evict(&self, name: &Name, eviction: Eviction<'_>) -> Result<(), BackendError> {
-        let session = self.zookeeper.session()?;
+        let session = self.zookeeper.connected_session().await?;
         for node in self.all_contenders(Op::Clear, &session, name).await? {
             if tag(&node).is_none_or(|tag| tag == eviction.tag) {
                 self.delete(Op::Clear, &session, name, &node).await?;
