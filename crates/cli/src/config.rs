@@ -142,7 +142,8 @@ pub struct Config {
     pub zookeeper_hosts: Option<Secret>,
 
     /// Connection and response timeout for ZooKeeper (default unit: ms). The timeout must be long
-    /// enough for ZooKeeper to replicate a write and save it to disk
+    /// enough for ZooKeeper to replicate a write and save it to disk. A connection times out after
+    /// three fifths of --zookeeper-session-timeout at the latest
     #[arg(long, env = "LOCKLAB_ZOOKEEPER_TIMEOUT", default_value = "2s", hide_short_help = true,
           value_parser = positive_duration)]
     pub zookeeper_timeout: Duration,

@@ -72,7 +72,11 @@ impl Publisher {
             Backend::Redis => ("--command-timeout", config.command_timeout),
             Backend::Redlock => ("--redlock-timeout", config.redlock_timeout),
             Backend::Etcd => ("--etcd-timeout", config.etcd_timeout),
-            Backend::ZooKeeper => ("--zookeeper-timeout", config.zookeeper_timeout),
+            Backend::ZooKeeper => (
+                "--zookeeper-timeout and --zookeeper-session-timeout, of which it can be at most \
+                 three fifths",
+                config.zookeeper_timeout.min(config.zookeeper_session_timeout * 3 / 5),
+            ),
             Backend::Postgres | Backend::MySql => ("--sql-timeout", config.databases.sql_timeout),
         };
         let hint = format!(

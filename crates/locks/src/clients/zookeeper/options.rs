@@ -64,9 +64,11 @@ impl EnsembleConnector {
         how: impl FnOnce(Connector) -> Connector,
     ) -> Result<Client, Error> {
         let options = &self.options;
+        // The library would replace a longer timeout by two fifths of the session's.
+        let timeout = options.timeout.min(options.session_timeout * 3 / 5);
         let connector = Client::connector()
             .with_session_timeout(options.session_timeout)
-            .with_connection_timeout(options.timeout)
+            .with_connection_timeout(timeout)
             .with_fail_eagerly();
         let connector = match &options.hosts.user {
             Some(user) => connector.with_auth("digest", user.as_bytes()),
