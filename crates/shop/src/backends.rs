@@ -85,15 +85,17 @@ fn hundredths<S: Serializer>(ratio: &Option<f64>, serializer: S) -> Result<S::Ok
     ratio.map(|ratio| (ratio * 100.0).round() / 100.0).serialize(serializer)
 }
 
+fn with_hint(fix: &str, hint: Option<Arc<str>>) -> String {
+    hint.map_or_else(|| fix.to_owned(), |hint| format!("{hint}. {fix}"))
+}
+
 impl BackendStatus {
     /// The state of a server, which this process may have started itself.
     fn of(backend: Backend, health: &Health, is_private: bool) -> Self {
         let status = health.status();
         let circuit = health.circuit();
         let fix = match backend {
-            _ if is_private => {
-                "This embedded server has exited or is stuck. Restart locklab to start it again"
-            }
+            _ if is_private => "Restart locklab if this embedded server has exited or is stuck",
             Backend::Redis => "Start that server, or change --redis-url",
             Backend::Redlock => "Start that server, or change --redlock-urls",
             Backend::Etcd => "Start the etcd members, or change --etcd-endpoints",
@@ -101,8 +103,7 @@ impl BackendStatus {
             Backend::Postgres => "Start that server, or change --postgres-url",
             Backend::MySql => "Start that server, or change --mysql-url",
         };
-        let hint = health.timeout_hint();
-        let fix = hint.as_deref().unwrap_or(fix);
+        let fix = with_hint(fix, health.timeout_hint());
         let name = health.name();
         let reason = match &status {
             // Whether a half-open circuit closes is known only after a reply.
@@ -155,11 +156,10 @@ impl Backends {
             Backend::Redlock => {
                 let nodes = self.redlock.as_ref()?;
                 let fix = match self.private.contains(&backend) {
-                    true => "Restart locklab to restart its embedded nodes",
-                    false => "Start the nodes that are down, or change --redlock-urls",
+                    true => "Restart locklab if its embedded nodes have exited or are stuck",
+                    false => "Start any nodes that are down, or change --redlock-urls",
                 };
-                let hint = nodes.timeout_hint();
-                let fix = hint.as_deref().unwrap_or(fix);
+                let fix = with_hint(fix, nodes.timeout_hint());
                 let quorum = nodes.quorum();
                 let summary = nodes.describe();
                 let reason = format!("Redlock needs {quorum} votes, but only {summary}. {fix}");

@@ -102,8 +102,15 @@ impl ClientState {
         Err(BackendError::Unavailable { backend: self.name(), cause: self.with_hint(cause) })
     }
 
+    /// The hint, unless the backend's own reply has said what is wrong.
+    pub(super) fn hint(&self) -> Option<Arc<str>> {
+        let has_answered =
+            matches!(*self.status.borrow(), ServerStatus::Unfit(_) | ServerStatus::Refusing(_));
+        self.timeout_hint.lock().clone().filter(|_| !has_answered)
+    }
+
     pub(super) fn with_hint(&self, cause: impl Into<Cause>) -> Cause {
-        match &*self.timeout_hint.lock() {
+        match self.hint() {
             Some(hint) => format!("{}. {hint}", cause.into()).into(),
             None => cause.into(),
         }

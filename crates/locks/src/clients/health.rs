@@ -84,11 +84,11 @@ impl Health {
         *self.client_state.timeout_hint.lock() = hint;
     }
 
-    /// The text of [`Self::set_timeout_hint`]. Internal to Locklab.
+    /// The text of [`Self::set_timeout_hint`], if it applies now. Internal to Locklab.
     #[doc(hidden)]
     #[must_use]
     pub fn timeout_hint(&self) -> Option<Arc<str>> {
-        self.client_state.timeout_hint.lock().clone()
+        self.client_state.hint()
     }
 
     /// Waits until the server is healthy or, if `up` is false, unhealthy.

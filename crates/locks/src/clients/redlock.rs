@@ -265,7 +265,7 @@ impl RedlockClient {
     #[doc(hidden)]
     #[must_use]
     pub fn timeout_hint(&self) -> Option<Arc<str>> {
-        self.clients.first()?.health().timeout_hint()
+        self.clients.iter().find_map(|client| client.health().timeout_hint())
     }
 
     /// The error for a missing quorum of replies. It is `Unknown` if a node may have executed the
@@ -334,7 +334,7 @@ impl RedlockClient {
                 (ServerStatus::Unfit(why) | ServerStatus::Refusing(why), _) => {
                     format!("is unusable: {why}")
                 }
-                (ServerStatus::Away(_), _) => "is not responding".to_owned(),
+                (ServerStatus::Away(why), _) => format!("is not responding ({why})"),
                 // Another restart would start the delay over.
                 (ServerStatus::Fit, VoterState::Quarantined) => format!(
                     "may have lost its locks, so it waits {:?} before voting again",
