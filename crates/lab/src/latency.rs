@@ -18,7 +18,7 @@ use tokio::{
 };
 
 pub(crate) use self::publisher::Publisher;
-use self::relay::Relays;
+use self::relay::{Relays, Upstream};
 use crate::error::LabError;
 use locklab_cli::{Config, Embed, LatencyFlag};
 use locklab_embedded::EmbeddedError;
@@ -111,6 +111,11 @@ impl AddedLatency {
     #[must_use]
     pub fn subscribe(&self) -> watch::Receiver<Vec<BackendLatency>> {
         self.values.subscribe()
+    }
+
+    /// Notifies when a relay fails to reach its server, or reaches it again.
+    fn upstreams(&self) -> watch::Receiver<Vec<Upstream>> {
+        self.relays.as_ref().map_or_else(|| watch::channel(Vec::new()).1, Relays::upstreams)
     }
 
     /// Sets the latency of these backends for `duration`. It replaces an earlier spike. A duration

@@ -143,12 +143,8 @@ impl Lab {
             let mut background = vec![spawn(metrics_upkeep_loop(Arc::clone(&exporter)))];
             let stocks = Arc::new(Stocks::new(&backends, config.history, config.keep));
             let backends = Arc::new(backends);
-            let publisher = Publisher::new(
-                latency.subscribe(),
-                Arc::clone(&backends),
-                exporter.registry(),
-                config,
-            );
+            let publisher =
+                Publisher::new(&latency, Arc::clone(&backends), exporter.registry(), config);
             background.extend([spawn(publisher.run()), spawn(Arc::clone(&latency).end_spikes())]);
             background.extend(
                 recording

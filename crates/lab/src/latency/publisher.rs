@@ -1,14 +1,15 @@
-//! Publishes the added latency as a gauge, and in the errors of the timeouts that it can cause.
+//! Publishes the added latency as a gauge. Errors get a hint with what only the relays know: that
+//! latency, or why a server could not be reached.
 
-use std::sync::Arc;
+use std::{collections::HashMap, sync::Arc};
 
 use metrics::Gauge;
 use tokio::{
     sync::watch,
-    time::{self, Duration},
+    time::{self, Duration, Instant},
 };
 
-use super::BackendLatency;
+use super::{AddedLatency, BackendLatency, relay::Upstream};
 use locklab_cli::Config;
 use locklab_locks::{clients::health::Health, metrics::Registry};
 use locklab_shop::{
@@ -22,6 +23,9 @@ const RECOVERY: Duration = Duration::from_secs(5);
 
 pub(crate) struct Publisher {
     values: watch::Receiver<Vec<BackendLatency>>,
+    upstreams: watch::Receiver<Vec<Upstream>>,
+    /// For each backend, the last latency that was high enough to cause a timeout.
+    latency_hints: HashMap<&'static str, String>,
     backends: Arc<Backends>,
     gauges: Vec<(Backend, Gauge)>,
     config: Config,
@@ -30,43 +34,65 @@ pub(crate) struct Publisher {
 impl Publisher {
     /// Publishes the initial values. A backend without relays has a gauge of 0.
     pub(crate) fn new(
-        values: watch::Receiver<Vec<BackendLatency>>,
+        latency: &AddedLatency,
         backends: Arc<Backends>,
         registry: &Registry,
         config: &Config,
     ) -> Self {
         let gauge = |it: Backend| (it, ADDED_LATENCY.gauge(registry, &[("backend", it.into())]));
         let gauges = backends.found().iter().map(|it| gauge(it.backend)).collect();
-        let mut publisher = Self { values, backends, gauges, config: config.clone() };
+        let mut publisher = Self {
+            values: latency.subscribe(),
+            upstreams: latency.upstreams(),
+            latency_hints: HashMap::new(),
+            backends,
+            gauges,
+            config: config.clone(),
+        };
         publisher.publish(false);
         publisher
     }
 
     /// Publishes every change, until the future is dropped.
     pub(crate) async fn run(mut self) {
-        while self.values.changed().await.is_ok() {
-            self.publish(true);
-            while let Ok(Ok(())) = time::timeout(RECOVERY, self.values.changed()).await {
-                self.publish(true);
+        let mut recovered_at = None;
+        loop {
+            let recovery = time::sleep_until(recovered_at.unwrap_or_else(Instant::now));
+            tokio::select! {
+                Ok(()) = self.values.changed() => recovered_at = Some(Instant::now() + RECOVERY),
+                Ok(()) = self.upstreams.changed() => {}
+                () = recovery, if recovered_at.is_some() => recovered_at = None,
+                else => return,
             }
-            self.publish(false);
+            self.publish(recovered_at.is_some());
         }
     }
 
-    fn publish(&mut self, keeps_hints: bool) {
+    fn publish(&mut self, keeps_latency_hints: bool) {
         let values = self.values.borrow_and_update().clone();
-        for (backend, gauge) in &self.gauges {
-            let Some(value) = values.iter().find(|it| it.backend == *backend) else { continue };
+        let upstreams = self.upstreams.borrow_and_update().clone();
+        if !keeps_latency_hints {
+            self.latency_hints.clear();
+        }
+        for &(backend, ref gauge) in &self.gauges {
+            let Some(value) = values.iter().find(|it| it.backend == backend) else { continue };
             gauge.set(value.current);
-            let hint = self.timeout_hint(*backend, value.current);
-            if hint.is_some() || !keeps_hints {
-                self.clients(*backend).iter().for_each(|it| it.set_timeout_hint(hint.clone()));
+            if let Some(hint) = self.timeout_hint(backend, value.current) {
+                self.latency_hints.insert(backend.into(), hint);
             }
+            let servers = upstreams.iter().filter(|it| it.backend == backend);
+            let mut hints: Vec<&str> =
+                servers.clone().filter_map(|it| it.error.as_deref()).collect();
+            if hints.is_empty() || hints.len() < servers.count() {
+                hints.extend(self.latency_hints.get(<&str>::from(backend)).map(String::as_str));
+            }
+            let hint = (!hints.is_empty()).then(|| Arc::from(hints.join(". ")));
+            self.clients(backend).iter().for_each(|it| it.set_timeout_hint(hint.clone()));
         }
     }
 
     /// `None` if this latency is too low to cause a timeout.
-    fn timeout_hint(&self, backend: Backend, latency: Duration) -> Option<Arc<str>> {
+    fn timeout_hint(&self, backend: Backend, latency: Duration) -> Option<String> {
         let config = &self.config;
         let (flag, timeout) = match backend {
             Backend::Redis => ("--command-timeout", config.command_timeout),
@@ -83,7 +109,7 @@ impl Publisher {
             "Locklab added {latency:?} of latency to each round trip, and the timeout is \
              {timeout:?}. If the server is running, lower the latency or raise {flag}"
         );
-        (latency * ROUND_TRIPS_MAX >= timeout).then(|| hint.into())
+        (latency * ROUND_TRIPS_MAX >= timeout).then_some(hint)
     }
 
     fn clients(&self, backend: Backend) -> Vec<&Health> {

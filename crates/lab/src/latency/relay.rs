@@ -37,11 +37,19 @@ const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 /// The pause after a failed accept, as when there are no file descriptors left.
 const ACCEPT_BACKOFF: Duration = Duration::from_millis(100);
 
+/// A relay's server, and why its last connection failed, if it did. The client sees only a reset.
+#[derive(Clone)]
+pub(super) struct Upstream {
+    pub backend: Backend,
+    pub error: Option<String>,
+}
+
 /// The thread of the relays. It ends when this is dropped.
 pub(super) struct Relays {
     runtime: Handle,
     timer: Timer,
     values: watch::Receiver<Vec<BackendLatency>>,
+    upstreams: watch::Sender<Vec<Upstream>>,
     _stop: DropGuard,
 }
 
@@ -62,7 +70,11 @@ impl Relays {
         })?;
         let _stop = stop.drop_guard();
         let (runtime, timer) = started.recv().map_err(io::Error::other)??;
-        Ok(Self { runtime, timer, values, _stop })
+        Ok(Self { runtime, timer, values, upstreams: watch::Sender::default(), _stop })
+    }
+
+    pub(super) fn upstreams(&self) -> watch::Receiver<Vec<Upstream>> {
+        self.upstreams.subscribe()
     }
 
     /// Starts a relay to `server`, which is `host:port`, and returns its address.
@@ -72,8 +84,12 @@ impl Relays {
         let _runtime = self.runtime.enter();
         let listener = TcpListener::from_std(listener)?;
         let address = listener.local_addr()?;
+        let index = self.upstreams.borrow().len();
+        self.upstreams.send_modify(|upstreams| upstreams.push(Upstream { backend, error: None }));
         let relay = Relay {
             backend,
+            upstreams: self.upstreams.clone(),
+            index,
             server: server.to_owned(),
             timer: self.timer.clone(),
             values: self.values.clone(),
@@ -86,6 +102,9 @@ impl Relays {
 struct Relay {
     backend: Backend,
     server: String,
+    upstreams: watch::Sender<Vec<Upstream>>,
+    /// Its place in `upstreams`.
+    index: usize,
     timer: Timer,
     values: watch::Receiver<Vec<BackendLatency>>,
 }
@@ -103,7 +122,9 @@ impl Relay {
     /// Relays one connection, until either side has closed it. The name is resolved each time.
     async fn connect(self: Arc<Self>, mut client: TcpStream) -> io::Result<()> {
         let server = time::timeout(CONNECT_TIMEOUT, TcpStream::connect(&self.server)).await;
-        let Ok(Ok(mut server)) = server else {
+        let server = server.unwrap_or_else(|_| Err(io::ErrorKind::TimedOut.into()));
+        self.publish(server.as_ref().err());
+        let Ok(mut server) = server else {
             // A reset is as close to a refused connection as an accepted one can get.
             return client.set_zero_linger();
         };
@@ -116,6 +137,21 @@ impl Relay {
             () = self.forward(from_server, to_client) => {}
         }
         Ok(())
+    }
+
+    /// Publishes the result of a connect, if it differs from the last one.
+    fn publish(&self, error: Option<&io::Error>) {
+        let error = error.map(|error| {
+            format!("The relay of --latency could not connect to {}: {error}", self.server)
+        });
+        self.upstreams.send_if_modified(|upstreams| {
+            let previous = std::mem::replace(&mut upstreams[self.index].error, error.clone());
+            // The client warns of the outage, but may do so before it has this as a hint.
+            if let (None, Some(error)) = (&previous, &error) {
+                tracing::info!(backend = <&str>::from(self.backend), "{error}");
+            }
+            previous != error
+        });
     }
 
     /// Forwards one direction, until its end has also been delayed. Each chunk is timed from its
