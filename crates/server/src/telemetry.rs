@@ -32,6 +32,7 @@ use tokio::{
     runtime::Handle,
     time::{self, Duration, Instant},
 };
+use tracing::Level;
 use tracing_subscriber::{
     EnvFilter, Layer, Registry,
     filter::{FilterExt, LevelFilter, ParseError, filter_fn},
@@ -44,6 +45,8 @@ use locklab_cli::{Config, LogFormat, Secret};
 use locklab_lab::http_client;
 use locklab_shop::order::span;
 
+/// ZooKeeper's client library warns here of every failed reconnect. Locklab logs an outage once.
+const RECONNECT_WARNINGS: (&str, Level) = ("zookeeper_client::session", Level::WARN);
 /// How long a collector may take to accept a batch of spans.
 const EXPORT_TIMEOUT: Duration = Duration::from_secs(2);
 /// The minimum interval between warnings about a failing collector.
@@ -105,7 +108,10 @@ impl Telemetry {
         let spans = config.otlp_endpoint.as_ref().map(|url| provider(url, config.otlp_sample));
         let spans = spans.transpose()?;
         let log = lines(config.log_format, server, io::stderr);
-        let is_logged = filter_fn(|metadata| !PER_BATCH_ERRORS.contains(&metadata.name()));
+        let is_logged = filter_fn(|metadata| {
+            !PER_BATCH_ERRORS.contains(&metadata.name())
+                && (metadata.target(), *metadata.level()) != RECONNECT_WARNINGS
+        });
         // Without this hint, events of every level would be evaluated.
         let filter = filter.and(is_logged.with_max_level_hint(LevelFilter::TRACE));
         let own_spans =
