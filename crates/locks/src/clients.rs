@@ -11,6 +11,9 @@ mod client_state;
 pub mod etcd;
 #[cfg(not(all(feature = "etcd", feature = "zookeeper")))]
 mod feature_disabled;
+#[cfg(any(feature = "redis", feature = "sql"))]
+#[doc(hidden)]
+pub mod file_limit;
 #[cfg(any(feature = "etcd", feature = "redis", feature = "sql", feature = "zookeeper"))]
 pub mod health;
 #[cfg(any(feature = "redis", feature = "sql"))]

@@ -106,6 +106,44 @@ async fn probes_are_answered_at_the_connection_limit() {
     .await;
 }
 
+/// Each of these purchases keeps a connection to its store.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn file_limit_is_not_blamed_on_the_backend() {
+    const CLIENTS: usize = 50;
+    let backends = Backends::with_postgres().await;
+    let redis = format!("--redis-url={}", backends.redis.url());
+    let postgres = format!("--postgres-url={}", backends.postgres.url);
+    for lock in ["optimistic", "postgres-row"] {
+        for relay in [None, Some("--latency=0")] {
+            let mut command = command_of("prlimit", &["--nofile=100:100", locklab(), &redis]);
+            command.args([&postgres, "--postgres-pool-size=100", "--command-timeout=2s"]);
+            command.args(relay);
+            let server = Server::run(command).discard_log();
+            let mut sockets = Vec::new();
+            for product in 0..CLIENTS {
+                server.reset_for(lock, &format!("p{product}"), 1).await;
+                sockets.push(connect(&server).await);
+            }
+            let replies = sockets.iter_mut().enumerate().map(async |(product, socket)| {
+                let query = format!("product=p{product}&lock={lock}&wait=3s&{}", hold_at("work"));
+                let request = format!("GET /purchase?{query} HTTP/1.1\r\nHost: localhost\r\n\r\n");
+                // At the limit, the server also closes connections whose request it has not read.
+                socket.write_all(request.as_bytes()).await.map_err(drop)?;
+                let mut reply = vec![0; 4096];
+                match socket.read(&mut reply).await {
+                    Ok(length @ 1..) => Ok(String::from_utf8_lossy(&reply[..length]).into_owned()),
+                    _ => Err(()),
+                }
+            });
+            let (reply, _) = futures_util::future::select_ok(replies.map(Box::pin)).await.unwrap();
+            let names_the_limit = reply.contains("limit of open files");
+            assert!(reply.contains("\"busy\"") && names_the_limit, "{lock}, {relay:?}: {reply}");
+        }
+    }
+}
+
 /// More purchases wait for a locked row than the pool has connections.
 #[tokio::test]
 async fn hot_row_leaves_connections_to_other_products() {

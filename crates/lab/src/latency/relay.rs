@@ -23,7 +23,7 @@ use tokio::{
 use tokio_util::sync::{CancellationToken, DropGuard};
 
 use super::BackendLatency;
-use locklab_locks::wait::precise_timer::Timer;
+use locklab_locks::{clients::file_limit, wait::precise_timer::Timer};
 use locklab_shop::strategy::server::Backend;
 
 /// The most bytes in flight in one direction. Beyond that, the sender waits, as with a TCP window.
@@ -114,7 +114,10 @@ impl Relay {
         loop {
             match listener.accept().await {
                 Ok((client, _)) => drop(tokio::spawn(Arc::clone(&self).connect(client))),
-                Err(_) => time::sleep(ACCEPT_BACKOFF).await,
+                Err(error) => {
+                    file_limit::record(&error);
+                    time::sleep(ACCEPT_BACKOFF).await;
+                }
             }
         }
     }
@@ -123,7 +126,7 @@ impl Relay {
     async fn connect(self: Arc<Self>, mut client: TcpStream) -> io::Result<()> {
         let server = time::timeout(CONNECT_TIMEOUT, TcpStream::connect(&self.server)).await;
         let server = server.unwrap_or_else(|_| Err(io::ErrorKind::TimedOut.into()));
-        self.publish(server.as_ref().err());
+        self.publish(server.as_ref().err().filter(|error| !file_limit::record(error)));
         let Ok(mut server) = server else {
             // A reset is as close to a refused connection as an accepted one can get.
             return client.set_zero_linger();

@@ -46,6 +46,7 @@ use crate::{
     clients::{
         backend_timeout::backend_timeout,
         client_state::ClientState,
+        file_limit,
         health::Health,
         metrics::{BackendMetrics, ErrorKind as Kind},
     },
@@ -242,12 +243,22 @@ impl SqlClient {
         let checked_out = tokio::select! {
             biased;
             checked_out = backend_timeout(until.saturating_duration_since(started), self.pool.check_out(is_urgent)) => {
+                if let Ok(Err(sqlx::Error::Io(error))) = &checked_out {
+                    file_limit::record(error);
+                }
                 checked_out.map(|link| link.map_err(Cause::from))
             }
             () = self.health.until(false) => Ok(Err((&*client_state.reason()).into())),
         };
         client_state.metrics.pool_wait.record(started.elapsed());
         self.pool.count(&client_state.metrics);
+        if !matches!(checked_out, Ok(Ok(_)))
+            && self.health.is_up()
+            && let Some(error) = file_limit::error(self.name())
+        {
+            client_state.metrics.pool_timeouts.increment(1);
+            return Err(error);
+        }
         match checked_out {
             Ok(Ok(link)) => Ok(Session::new(link, Arc::clone(self))),
             Ok(Err(error)) => {

@@ -19,7 +19,7 @@ use super::{
     request::Request,
 };
 use crate::{
-    clients::{backend_timeout::backend_timeout, metrics::Op, status::ServerStatus},
+    clients::{backend_timeout::backend_timeout, file_limit, metrics::Op, status::ServerStatus},
     error::BackendError,
 };
 
@@ -153,6 +153,10 @@ impl RedisClient {
             return self.client_state.unavailable(&*reason);
         }
         if self.health.is_up() && !is_full {
+            if let Some(error) = file_limit::error(self.name()) {
+                self.client_state.metrics.pool_timeouts.increment(1);
+                return error;
+            }
             // The supervisor finds out whether the server answers at all.
             self.client_state.probe_trigger.notify_one();
             return self.client_state.unavailable("request timed out");

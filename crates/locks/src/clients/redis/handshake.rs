@@ -9,7 +9,7 @@ use redis::{Cmd, InfoDict, RedisConnectionInfo, RedisError};
 use tokio::io::{AsyncBufReadExt, AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader};
 
 use super::errors::{self, ServerErrorClass};
-use crate::clients::{status::ServerStatus, tls};
+use crate::clients::{file_limit, status::ServerStatus, tls};
 
 /// The longest reply that is read while greeting, in bytes.
 const REPLY_MAX: u64 = 64 * 1_024;
@@ -54,6 +54,7 @@ impl From<io::Error> for ConnectError {
             Ok(reason) => return reason,
             Err(error) => error,
         };
+        file_limit::record(&error);
         match tls::explain(&error) {
             Some(reason) => Self::Refused(reason.into()),
             None => Self::Away(error.to_string().into()),
