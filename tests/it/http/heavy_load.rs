@@ -5,10 +5,7 @@ use std::process::Command;
 
 use futures_util::{StreamExt, stream::FuturesUnordered};
 use locklab_locks::duration;
-use nix::sys::{
-    resource::{Resource, getrlimit, setrlimit},
-    signal::Signal,
-};
+use nix::sys::signal::Signal;
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
     net::TcpStream,
@@ -21,6 +18,7 @@ use crate::support::{
     held_purchase::hold_at,
     locklab_server::{Reply, Server},
     metrics::total,
+    raw_client::raise_file_limit,
     redis_server::Redis,
     repository::{read, root},
     timeouts::{DEADLINE, MEDIUM_TIMEOUT, SHORT_REDIS_TIMEOUT, SHORT_TIMEOUT},
@@ -28,11 +26,6 @@ use crate::support::{
 
 const CONNECTIONS: usize = 2_000;
 const GATE_WAIT: &str = "locklab_scheduler_wait_seconds_sum{gate=\"request\"}";
-
-fn raise_file_limit() {
-    let (soft, hard) = getrlimit(Resource::RLIMIT_NOFILE).unwrap();
-    setrlimit(Resource::RLIMIT_NOFILE, soft.max(hard.min(10_000)), hard).unwrap();
-}
 
 async fn reply(mut socket: TcpStream) -> String {
     let mut reply = String::new();

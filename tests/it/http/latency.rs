@@ -163,8 +163,23 @@ async fn share_of_the_ttl_includes_the_acquire() {
 }
 
 #[tokio::test]
+async fn hint_does_not_hide_a_wrong_password() {
+    let backends = Backends::with_redlock().await;
+    let nodes = backends.redlock_urls().replace("redis://", "redis://shop:wrong@");
+    let flags = ["--redlock-urls", &nodes, "--latency=redlock=200ms", "--redlock-timeout=2s"];
+    let server = backends.server(&flags);
+    server.wait_for_reason("redlock", "WRONGPASS").await;
+    let names_only_the_password = async || {
+        let text = server.post("/purchase?lock=redlock").await.with_status(503).text;
+        text.contains("WRONGPASS") && !text.contains("latency")
+    };
+    until("every node has answered", names_only_the_password).await;
+}
+
+#[tokio::test]
 async fn stopped_backend_is_reported_as_down() {
     let server = Server::start(&["--latency=1ms", "--redis-url=redis://127.0.0.1:1"]);
+    wait_until_unusable(&server, "Connection refused").await;
     wait_until_unusable(&server, "Start that server, or change --redis-url").await;
 }
 

@@ -2,6 +2,7 @@
 
 mod api;
 mod bad_input;
+mod causes;
 mod client_disconnect;
 mod heavy_load;
 mod latency;

@@ -11,6 +11,7 @@ use crate::support::{
     locklab_server::Server,
     log_reader::log,
     polling::until,
+    proxy::Proxy,
     redis_server::Redis,
     timeouts::{SHORT_REDIS_TIMEOUT, SHORT_TIMEOUT},
 };
@@ -37,6 +38,17 @@ async fn exit_reason_is_logged() {
     let line: Value = serde_json::from_slice(&ended.stderr).expect("one line, and that is JSON");
     assert_eq!(line["level"], "ERROR");
     assert!(line["message"].as_str().unwrap().contains(&listen), "{line}");
+}
+
+/// The proxy accepts each connection, and closes it.
+#[tokio::test]
+async fn zookeeper_outage_is_logged_once() {
+    let proxy = Proxy::start("127.0.0.1:1").await;
+    let server = json(&["--zookeeper-hosts", &proxy.address, "--zookeeper-timeout=100ms"]);
+    until("it has tried again and again", async || proxy.clients() >= 5).await;
+    let text = log(server).await;
+    let warnings = text.lines().filter(|line| line.contains("WARN") && line.contains("zookeeper"));
+    assert!(warnings.count() <= 1, "{text}");
 }
 
 /// Losing the race is no failure, and breaking the stock is what some strategies are there for.

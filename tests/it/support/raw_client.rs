@@ -1,11 +1,18 @@
 //! An HTTP client on a raw socket, which can disconnect at any moment.
 
+use nix::sys::resource::{Resource, getrlimit, setrlimit};
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
     net::TcpStream,
 };
 
 use crate::support::locklab_server::Server;
+
+/// Lets this process open thousands of connections.
+pub fn raise_file_limit() {
+    let (soft, hard) = getrlimit(Resource::RLIMIT_NOFILE).unwrap();
+    setrlimit(Resource::RLIMIT_NOFILE, soft.max(hard.min(10_000)), hard).unwrap();
+}
 
 /// A purchase over a connection of its own.
 pub struct Client(TcpStream);

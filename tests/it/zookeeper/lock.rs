@@ -45,6 +45,23 @@ async fn behind_proxy(backends: &Backends, arguments: &[&str]) -> (Proxy, Server
     (proxy, server)
 }
 
+/// As when a follower dies, and the session moves to another server.
+#[tokio::test]
+async fn new_purchase_waits_for_a_reconnect() {
+    let backends = Backends::with_zookeeper().await;
+    let (proxy, server) = behind_proxy(&backends, &[]).await;
+    server.wait_until_available("zookeeper").await;
+    server.reset("p", 1).await;
+    proxy.set_upstream("127.0.0.1:1");
+    proxy.disconnect();
+    server.wait_for_reason("zookeeper", "lost its connection").await;
+    let reconnect = async {
+        server.wait_for_waiters("zookeeper", 1).await;
+        proxy.set_upstream(backends.zookeeper.address());
+    };
+    server.post_while(BUY, reconnect).await.assert_outcome("sold");
+}
+
 /// A node as Curator makes it, whose transaction is the fencing token: it grows although the number
 /// in its name begins anew, since ZooKeeper deletes a parent that is empty.
 #[tokio::test]
