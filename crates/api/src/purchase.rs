@@ -5,7 +5,7 @@ mod cart_items;
 mod lock_params;
 pub mod response;
 
-use std::{collections::BTreeMap, str::FromStr, sync::Arc};
+use std::{borrow::Cow, collections::BTreeMap, str::FromStr, sync::Arc};
 
 use axum::{
     body::Body,
@@ -53,7 +53,7 @@ use locklab_locks::{
 };
 use locklab_shop::{
     order::{
-        Order,
+        ExtendedOrder, Order,
         receipt::{Failure, Receipt},
         span,
     },
@@ -185,9 +185,10 @@ async fn spawn_purchase(
     let request = PurchaseRequest::read(app, &parts.headers, &mut fields)?;
     let permit = admit(app, parts.extensions.get())?;
 
-    let PurchaseRequest { strategy, ref order, .. } = request;
+    let order = &request.order;
+    let strategy = order.strategy;
     let parent = span::parent(&HeaderExtractor(&parts.headers));
-    let span = span::request(strategy, order, parts.method.as_str(), parent);
+    let span = span::request(order, parts.method.as_str(), parent);
     let product = order.items[0].product.clone();
     let cancel_guard = order.patience.gone.clone().drop_guard();
     let client_guard = permit.awaited();
@@ -215,8 +216,7 @@ fn admit(app: &ApiState, client: Option<&Client>) -> Result<InFlightPermit, Prob
 
 /// A parsed purchase request.
 struct PurchaseRequest {
-    strategy: StrategyKey,
-    order: Order,
+    order: ExtendedOrder<'static>,
     idempotency_key: Option<IdempotencyKey>,
     is_cart: bool,
     strict: bool,
@@ -249,9 +249,10 @@ impl PurchaseRequest {
             patience: retry_options(fields)?,
             faults: faults(fields, app, headers, strategy)?,
         };
+        let order = ExtendedOrder::new(strategy, Cow::Owned(order));
         let strict = fields.take_or_default(&STRICT)?;
         let idempotency_key = header(headers, IDEMPOTENCY_KEY, KEY_VALID)?;
-        Ok(Self { strategy, order, idempotency_key, is_cart, strict, assumed_units })
+        Ok(Self { order, idempotency_key, is_cart, strict, assumed_units })
     }
 
     /// Returns the task that runs the purchase. Its guards are created first, so that the gauge and
@@ -264,12 +265,12 @@ impl PurchaseRequest {
         let gauge_guard = GaugeGuard::one(app.http.in_flight.clone());
         let span_guard = span::Unanswered;
         async move {
-            let Self { strategy, ref mut order, .. } = self;
+            let order = &mut self.order;
             let (receipt, contended) = match self.idempotency_key.take() {
-                Some(key) => app.shop.execute_idempotent(strategy, order, key).await,
-                None => app.shop.execute(strategy, order).await,
+                Some(key) => app.shop.execute_idempotent(order, key).await,
+                None => app.shop.execute(order).await,
             };
-            app.log.record(strategy, order, &receipt);
+            app.log.record(order, &receipt);
             span::end(&receipt);
             drop((gauge_guard, permit));
             let reply = self.reply(&app, receipt, contended);
@@ -291,13 +292,13 @@ impl PurchaseRequest {
         let status = status(receipt.outcome, self.strict);
         let is_shed = matches!(receipt.failure, Some(Failure::QueueFull(_)));
         if is_shed || status.is_server_error() {
-            let problem = Problem::failed_purchase(self.strategy, &receipt);
-            let is_configured = app.backends.has(self.strategy.row());
+            let problem = Problem::failed_purchase(self.order.strategy, &receipt);
+            let is_configured = app.backends.has(self.order.strategy.row());
             return Err(if is_configured { problem } else { problem.permanent() });
         }
         let is_replayed = receipt.repeated;
         let timing = server_timing(&receipt);
-        let mut reply = PurchaseReply::new(self.strategy, &self.order, self.is_cart, receipt);
+        let mut reply = PurchaseReply::new(&self.order, self.is_cart, receipt);
         reply.contended = contended;
         reply.understood = self.assumed_units;
         let mut response = (status, Json(reply)).into_response();

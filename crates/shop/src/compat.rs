@@ -45,7 +45,7 @@ pub use crate::{
 
 use std::sync::Arc;
 
-use futures_util::{FutureExt, future::BoxFuture};
+use futures_util::future::BoxFuture;
 use tokio::time::{Duration, Instant};
 use tracing::Span;
 
@@ -54,7 +54,7 @@ use crate::{
     history::recorder::{OrderRecorder, Recorder},
     lock_free::Dependencies,
     order::{
-        Order,
+        ExtendedOrder, Order,
         lease_owners::{LeaseOwner, LeaseOwnerGuard, LeaseOwners},
         log::PurchaseLog,
         receipt::Receipt,
@@ -144,7 +144,7 @@ impl Order {
 #[doc(hidden)]
 impl PurchaseLog {
     pub fn note(&self, order: &Order, receipt: &Receipt) {
-        self.record(order.stand_in(), order, receipt);
+        self.record(&order.into(), receipt);
     }
 }
 
@@ -162,7 +162,7 @@ impl RecentProducts {
 #[doc(hidden)]
 impl Recorder {
     pub fn begin(&self, order: &Order) -> OrderRecorder {
-        self.start(order.stand_in(), order)
+        self.start(&order.into())
     }
 
     pub fn join<'a>(
@@ -199,7 +199,12 @@ impl Shop {
         order: &'a mut Order,
         name: IdempotencyKey,
     ) -> BoxFuture<'a, Receipt> {
-        Box::pin(self.execute_idempotent(order.stand_in(), order, name).map(|(it, _)| it))
+        Box::pin(async move {
+            let mut extended = ExtendedOrder::from(&*order);
+            let (receipt, _) = self.execute_idempotent(&mut extended, name).await;
+            order.key = extended.key.clone();
+            receipt
+        })
     }
 
     pub fn purchase_once<'a>(
@@ -256,7 +261,7 @@ impl ShopMetrics {
 }
 
 pub fn purchase(order: &Order, method: &str, parent: Option<opentelemetry::Context>) -> Span {
-    span::request(order.stand_in(), order, method, parent)
+    span::request(&order.into(), method, parent)
 }
 
 #[derive(Debug, Clone)]

@@ -18,6 +18,7 @@ pub mod rows;
 use std::sync::Arc;
 
 use async_trait::async_trait;
+use futures_util::future::BoxFuture;
 use tokio::time::Duration;
 
 use crate::{
@@ -27,7 +28,7 @@ use crate::{
         lease::HANDED_OVER,
         recorder::{OrderRecorder, Recorder},
     },
-    order::{Order, receipt::Receipt},
+    order::{ExtendedOrder, Order, receipt::Receipt},
     shop::wait_observer::WaitObserver,
     stock::{Stock, ledger::Sold},
 };
@@ -73,17 +74,18 @@ pub trait LockFreeStrategy: Send + Sync {
         recorder: &mut OrderRecorder,
     );
 
-    /// Like [`Self::sell`], for Locklab's own strategies that make a purchase wait.
+    /// Like [`Self::sell`], for Locklab's own strategies that need an order's options, or report a
+    /// wait. The default returns the future of `sell`, which spares a second allocation.
     #[doc(hidden)]
-    async fn sell_observed(
-        &self,
-        order: &Order,
-        stock: &dyn Stock,
-        receipt: &mut Receipt,
-        recorder: &mut OrderRecorder,
-        _observer: &WaitObserver<'_>,
-    ) {
-        self.sell(order, stock, receipt, recorder).await;
+    fn execute<'a>(
+        &'a self,
+        order: &'a ExtendedOrder<'a>,
+        stock: &'a dyn Stock,
+        receipt: &'a mut Receipt,
+        recorder: &'a mut OrderRecorder,
+        _observer: &'a WaitObserver<'a>,
+    ) -> BoxFuture<'a, ()> {
+        self.sell(order, stock, receipt, recorder)
     }
 
     /// Waits for the strategy's in-flight work to finish. Called after the last order.

@@ -8,6 +8,8 @@ pub mod receipt;
 #[warn(clippy::disallowed_fields)]
 pub mod span;
 
+use std::{borrow::Cow, ops::Deref};
+
 use serde::{Deserialize, Serialize};
 use tokio::time::Duration;
 
@@ -102,6 +104,45 @@ impl Order {
     #[must_use]
     pub fn needs_own_leases(&self) -> bool {
         self.extensions > 0 || !self.faults.is_empty()
+    }
+}
+
+/// An order as the shop executes it. A new purchase option is a field here, because a new field of
+/// [`Order`] would break users' code. Internal to Locklab.
+#[doc(hidden)]
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct ExtendedOrder<'a> {
+    pub base: Cow<'a, Order>,
+    /// It hides [`Order::strategy`], which cannot name an added strategy.
+    pub strategy: StrategyKey,
+}
+
+impl<'a> ExtendedOrder<'a> {
+    /// An order with the default of each option.
+    #[must_use]
+    pub fn new(strategy: StrategyKey, base: Cow<'a, Order>) -> Self {
+        Self { base, strategy }
+    }
+
+    #[must_use]
+    pub fn borrowed(strategy: StrategyKey, base: &'a Order) -> Self {
+        Self::new(strategy, Cow::Borrowed(base))
+    }
+}
+
+/// For the released functions, which get only an order.
+impl<'a> From<&'a Order> for ExtendedOrder<'a> {
+    fn from(base: &'a Order) -> Self {
+        Self::borrowed(base.stand_in(), base)
+    }
+}
+
+impl Deref for ExtendedOrder<'_> {
+    type Target = Order;
+
+    fn deref(&self) -> &Order {
+        &self.base
     }
 }
 

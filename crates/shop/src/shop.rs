@@ -29,7 +29,7 @@ pub(crate) mod wait_observer;
 
 use std::sync::Arc;
 
-use futures_util::{FutureExt, future::BoxFuture};
+use futures_util::future::BoxFuture;
 use tokio::{
     sync::Notify,
     time::{self, Duration, Instant},
@@ -45,7 +45,7 @@ use crate::{
     history::{EventKind, recorder::Recorder},
     lock_free::{Dependencies, oversell_attribution::Oversells},
     order::{
-        Order,
+        ExtendedOrder, Order,
         receipt::{Failure, Receipt, failed_at},
     },
     outcome::Outcome,
@@ -187,7 +187,7 @@ impl Shop {
     /// Dropping the future passes a lease that may be held to the release task, which releases it.
     /// A write that has been sent is not recalled.
     pub fn purchase<'a>(&'a self, order: &'a Order) -> BoxFuture<'a, Receipt> {
-        Box::pin(self.run(order.stand_in(), order).map(|(receipt, _)| receipt))
+        Box::pin(async move { self.execute(&order.into()).await.0 })
     }
 
     /// Like [`Self::purchase`], for any strategy. Also tells whether the purchase found its lock
@@ -196,25 +196,22 @@ impl Shop {
     #[doc(hidden)]
     pub fn execute<'a>(
         &'a self,
-        strategy: StrategyKey,
-        order: &'a Order,
+        order: &'a ExtendedOrder<'a>,
     ) -> BoxFuture<'a, (Receipt, Option<bool>)> {
-        Box::pin(self.run(strategy, order))
+        Box::pin(async move {
+            let observer = self.observer(order);
+            let receipt = self.sell(order, &observer).await;
+            self.complete(order, receipt, observer.is_contended())
+        })
     }
 
-    async fn run(&self, strategy: StrategyKey, order: &Order) -> (Receipt, Option<bool>) {
-        let observer = WaitObserver::new(strategy, order, &self.metrics, &self.backends);
-        let receipt = self.sell(strategy, order, &observer).await;
-        self.complete(strategy, order, receipt, observer.is_contended())
+    fn observer<'a>(&'a self, order: &'a ExtendedOrder<'a>) -> WaitObserver<'a> {
+        WaitObserver::new(order, &self.metrics, &self.backends)
     }
 
-    async fn sell(
-        &self,
-        strategy: StrategyKey,
-        order: &Order,
-        observer: &WaitObserver<'_>,
-    ) -> Receipt {
+    async fn sell(&self, order: &ExtendedOrder<'_>, observer: &WaitObserver<'_>) -> Receipt {
         let started = Instant::now();
+        let strategy = order.strategy;
         let mut receipt = Receipt::blank(order.items.len());
         let store = order.store();
         let stock = match self.check_backends(strategy.row(), order) {
@@ -224,11 +221,10 @@ impl Shop {
                 return receipt;
             }
         };
-        let mut recorder = self.recorder.start(strategy, order);
+        let mut recorder = self.recorder.start(order);
         match &self.strategies[strategy] {
             StrategyImpl::Lock(manager) => {
                 let mut purchase = LockedPurchase {
-                    strategy,
                     order,
                     manager,
                     shop: self,
@@ -252,13 +248,7 @@ impl Shop {
                 receipt.fail(failed_at(Step::Acquire)(error));
             }
             StrategyImpl::LockFree(lock_free) => {
-                let receipt = &mut receipt;
-                let recorder = &mut recorder;
-                match strategy.has_waiters() {
-                    true => lock_free.sell_observed(order, stock, receipt, recorder, observer),
-                    false => lock_free.sell(order, stock, receipt, recorder),
-                }
-                .await;
+                lock_free.execute(order, stock, &mut receipt, &mut recorder, observer).await;
                 receipt.lock_acquired = receipt.outcome != Outcome::Busy;
                 receipt.paused = order.faults.paused();
             }
@@ -302,29 +292,22 @@ impl Shop {
     /// Records the metrics of an order that has ended, and returns its result.
     fn complete(
         &self,
-        strategy: StrategyKey,
-        order: &Order,
+        order: &ExtendedOrder<'_>,
         receipt: Receipt,
         is_contended: bool,
     ) -> (Receipt, Option<bool>) {
-        self.record_metrics(strategy, order, &receipt, is_contended);
-        let is_known = strategy.has_waiters() && !receipt.repeated;
+        self.record_metrics(order, &receipt, is_contended);
+        let is_known = order.strategy.has_waiters() && !receipt.repeated;
         (receipt, is_known.then_some(is_contended))
     }
 
-    fn record_metrics(
-        &self,
-        strategy: StrategyKey,
-        order: &Order,
-        receipt: &Receipt,
-        is_contended: bool,
-    ) {
+    fn record_metrics(&self, order: &ExtendedOrder<'_>, receipt: &Receipt, is_contended: bool) {
         if let Some(Failure::Absent(product)) = &receipt.failure
             && *product == Product::default()
         {
             self.default_missing.notify_waiters();
         }
-        let metrics = self.metrics.of(strategy);
+        let metrics = self.metrics.of(order.strategy);
         metrics.retries.increment(receipt.retries.into());
         if receipt.repeated {
             return self.metrics.repeated.increment(1);
@@ -333,8 +316,8 @@ impl Shop {
             return;
         }
         metrics.purchases[receipt.outcome].increment(1);
-        self.metrics.waits[strategy].purchases[is_contended].increment(1);
-        self.stuck_locks.note(strategy, order, receipt);
+        self.metrics.waits[order.strategy].purchases[is_contended].increment(1);
+        self.stuck_locks.note(order, receipt);
         if receipt.outcome == Outcome::Fenced {
             metrics.lock.fencing_rejections.increment(1);
         }

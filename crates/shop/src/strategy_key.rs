@@ -1,7 +1,7 @@
 //! Identifies a strategy inside the program. Unlike [`StrategyId`], the set of keys can grow.
 //!
 //! Released types, such as `Order`, can hold only an id. For an added strategy, they hold its
-//! *stand-in*, so functions take the key beside them. `clippy.toml` rejects a read of those ids,
+//! *stand-in*, so the shop passes an `ExtendedOrder`, which has the key. `clippy.toml` rejects a read of those ids,
 //! which would report the stand-in in place of the strategy.
 //!
 //! Internal to Locklab: any version may change or remove these items, and the functions that take

@@ -12,7 +12,7 @@ use locklab_locks::{
     token::OwnerToken,
 };
 use locklab_shop::{
-    order::Order,
+    order::{ExtendedOrder, Order},
     outcome::Outcome,
     product::Product,
     strategy::{Expected, server::Backend},
@@ -127,10 +127,11 @@ async fn a_purchase_dropped_during_a_renewal_leaves_no_lock() {
         // It is renewed after a third of that, and must still be there when it is looked for.
         let ttl = Duration::from_secs(9);
         let order = Order { delay: TTL, ttl, ..harness.order(&product) };
+        let order = ExtendedOrder::borrowed(harness.strategy, &order);
         // The first command with the key takes the lock, and the second renews it.
         proxy.hold_after(1, "lock:default");
         tokio::select! {
-            receipt = shop.execute(harness.strategy, &order) => panic!("it works for longer: {receipt:?}"),
+            receipt = shop.execute(&order) => panic!("it works for longer: {receipt:?}"),
             () = proxy.held() => {}
         }
         assert_eq!(harness.orphans("dropped"), 1);
@@ -171,7 +172,8 @@ async fn a_dropped_purchase_leaves_no_lock() {
             let dropped = harness.at_every_await(async |product, polls| {
                 shop.reset(&product, 1, Some(harness.strategy.stand_in())).await.unwrap();
                 let order = Order { delay: Duration::from_millis(5), ..harness.order(&product) };
-                drop_after(polls, shop.execute(harness.strategy, &order)).await
+                drop_after(polls, shop.execute(&ExtendedOrder::borrowed(harness.strategy, &order)))
+                    .await
             });
             products = dropped.await;
             if harness.orphans("write_unknown") >= 1 {
@@ -183,7 +185,8 @@ async fn a_dropped_purchase_leaves_no_lock() {
         harness.flush().await;
         let mut leaked = 0;
         for product in products {
-            let (next, _) = shop.execute(harness.strategy, &harness.order(&product)).await;
+            let order = harness.order(&product);
+            let (next, _) = shop.execute(&ExtendedOrder::borrowed(harness.strategy, &order)).await;
             leaked += usize::from(next.outcome == Outcome::Busy);
         }
         assert_cancel_safe(&harness, leaked - writing);
@@ -204,11 +207,9 @@ async fn a_dropped_purchase_with_a_mistake_leaves_no_lock() {
                 let product: Product = OwnerToken::random().as_str().parse().unwrap();
                 shop.reset(&product, 1, Some(harness.strategy.stand_in())).await.unwrap();
                 let faults = Faults::with_mistake(Vec::new(), Some(mistake), Arc::clone(&metrics));
-                drop_after(
-                    polls,
-                    shop.execute(harness.strategy, &Order { faults, ..harness.order(&product) }),
-                )
-                .await
+                let order = Order { faults, ..harness.order(&product) };
+                drop_after(polls, shop.execute(&ExtendedOrder::borrowed(harness.strategy, &order)))
+                    .await
             })
             .await;
     }

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use locklab_locks::{clients::redis::RedisMode, step::Step};
 use locklab_shop::{
     history::recorder,
+    order::ExtendedOrder,
     product::Product,
     stock::stores::Stocks,
     strategy::{Expected, Family, server::Store},
@@ -286,7 +287,7 @@ async fn records_are_retried_until_stored() {
     let _tasks: JoinSet<()> = tasks.collect();
     stocks.of(Store::Redis).unwrap().open(&product, 1).await.unwrap();
     proxy.hold_at("history:default");
-    drop(recorder.start(harness.strategy, &order));
+    drop(recorder.start(&ExtendedOrder::borrowed(harness.strategy, &order)));
     tokio::select! {
         _ = recorder.flush(Store::Redis) => panic!("it has nothing yet"),
         () = proxy.held() => proxy.cut(),
@@ -296,7 +297,7 @@ async fn records_are_retried_until_stored() {
     // What it refuses is lost, and each record of it counts.
     let () = redis.send(&["SET", "history:default", "broken"]).await;
     for _ in 0..2 {
-        drop(recorder.start(harness.strategy, &order));
+        drop(recorder.start(&ExtendedOrder::borrowed(harness.strategy, &order)));
     }
     let dropped = || value(&harness.exporter.render(), "locklab_history_dropped_records_total");
     until("both are counted", async || dropped() == 2.0).await;

@@ -7,7 +7,7 @@ use locklab_cli::Cli;
 use locklab_locks::{fault::Faults, token::OwnerToken, wait::RetryOptions};
 use locklab_server::lab::HttpLab;
 use locklab_shop::{
-    order::{Order, receipt::Receipt},
+    order::{ExtendedOrder, Order, receipt::Receipt},
     outcome::Outcome,
     product::Product,
     strategy::{Strategy, server::Store},
@@ -68,7 +68,8 @@ pub async fn sell(
     context: &str,
 ) {
     let strategy = strategy.into();
-    let (receipt, _) = lab.shop().execute(strategy, &order(strategy, product)).await;
+    let (receipt, _) =
+        lab.shop().execute(&ExtendedOrder::borrowed(strategy, &order(strategy, product))).await;
     assert_eq!(receipt.outcome, Outcome::Sold, "{strategy:?} {context}: {receipt:?}");
 }
 
@@ -85,7 +86,10 @@ pub async fn paused(
     let faults = faults.iter().map(|fault| fault.parse().unwrap()).collect();
     let faults = Faults::new(faults, Arc::clone(lab.faults()));
     let order = Order { faults, ..order(strategy, product) };
-    let purchase = tokio::spawn(async move { shop.execute(strategy, &order).await.0 });
+    let purchase =
+        tokio::spawn(
+            async move { shop.execute(&ExtendedOrder::borrowed(strategy, &order)).await.0 },
+        );
     until("the purchase is paused", async || pauses.has_changed().unwrap()).await;
     purchase
 }

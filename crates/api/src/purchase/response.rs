@@ -11,12 +11,11 @@ use locklab_locks::{lock::Votes, mistake::Mistake};
 use locklab_shop::{
     measure::clock::millis,
     order::{
-        Order,
+        ExtendedOrder, Order,
         receipt::{Failure, Receipt},
     },
     outcome::Outcome,
     stock::ledger::ItemResult,
-    strategy_key::StrategyKey,
 };
 
 /// The process id, cached to avoid a system call per response.
@@ -127,7 +126,7 @@ impl IntoResponses for PurchaseReply {
 
 impl PurchaseReply {
     /// Builds the response from an order's receipt.
-    pub fn new(strategy: StrategyKey, order: &Order, is_cart: bool, receipt: Receipt) -> Self {
+    pub fn new(order: &ExtendedOrder<'_>, is_cart: bool, receipt: Receipt) -> Self {
         let single = if is_cart { ItemResult::default() } else { receipt.line() };
         let (stock_before, stock_after) = single.told();
         let items = order.items.iter().zip(&receipt.lines).map(|(item, line)| {
@@ -149,7 +148,7 @@ impl PurchaseReply {
             duration_ms: millis(receipt.duration),
             error: error(order, &receipt),
             outcome: receipt.outcome,
-            lock: strategy.row().name,
+            lock: order.strategy.row().name,
             mistake: order.faults.mistake().filter(|_| !receipt.repeated),
             order_id: receipt.order_id,
             retries: receipt.retries,

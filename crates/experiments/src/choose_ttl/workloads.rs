@@ -9,7 +9,7 @@ use tokio::time::{self, Duration};
 use crate::{AGAIN, FinalState, Harness, STEP_TIMEOUT, ScenarioError, harness::settings};
 use locklab_locks::token::OwnerToken;
 use locklab_shop::{
-    order::{Order, receipt::Receipt},
+    order::{ExtendedOrder, Order, receipt::Receipt},
     outcome::Outcome,
     shop::Shop,
     strategy_key::StrategyKey,
@@ -105,7 +105,7 @@ async fn buy(
 async fn buy_when_free(shop: &Shop, lock: StrategyKey, order: &Order, delay: Duration) -> Receipt {
     loop {
         let order = Order { id: OwnerToken::random(), delay, ..order.clone() };
-        let (receipt, _) = shop.execute(lock, &order).await;
+        let (receipt, _) = shop.execute(&ExtendedOrder::borrowed(lock, &order)).await;
         if receipt.outcome != Outcome::Busy {
             return receipt;
         }

@@ -22,7 +22,7 @@ use locklab_locks::wait::precise_timer;
 use locklab_report::RunEntry;
 use locklab_shop::{
     measure::{clock, sample},
-    order::{Order, receipt::Receipt},
+    order::{ExtendedOrder, Order, receipt::Receipt},
     outcome::Outcome,
     product::Product,
     shop::Shop,
@@ -133,7 +133,7 @@ impl Client {
         order.patience.wait = order.patience.wait.saturating_sub(lag);
         let is_sent = !order.patience.wait.is_zero();
         let (receipt, is_contended) = match is_sent {
-            true => shop.execute(lock, &order).await,
+            true => shop.execute(&ExtendedOrder::borrowed(lock, &order)).await,
             false => (Receipt { outcome: Outcome::Busy, ..Receipt::blank(1) }, None),
         };
         Ended {

@@ -22,7 +22,7 @@ use crate::{
     },
     measure::{clock, proc},
     metrics::definitions::HISTORY_DROPPED,
-    order::{Order, lease_owners::LeaseOwners, log::LogRateLimit},
+    order::{ExtendedOrder, lease_owners::LeaseOwners, log::LogRateLimit},
     product::Product,
     run_id::RunId,
     stock::{PendingRecord, ledger::Generation},
@@ -117,9 +117,9 @@ impl Recorder {
     /// Begins the record of an order. Internal to Locklab.
     #[doc(hidden)]
     #[must_use]
-    pub fn start(&self, strategy: StrategyKey, order: &Order) -> OrderRecorder {
+    pub fn start(&self, order: &ExtendedOrder<'_>) -> OrderRecorder {
         let products = order.items.iter().map(|item| &item.product);
-        let mut recorder = self.attach(strategy, &order.id, order.run_id.clone(), products);
+        let mut recorder = self.attach(order.strategy, &order.id, order.run_id.clone(), products);
         (recorder.store, recorder.releases_on_drop) = (order.store(), true);
         for (index, item) in order.items.iter().enumerate() {
             recorder.note(index, EventKind::Invoke { quantity: item.quantity });
@@ -354,7 +354,7 @@ mod tests {
     use tokio::time::Duration;
 
     use super::*;
-    use crate::{metrics::exporter::Exporter, strategy::StrategyId};
+    use crate::{metrics::exporter::Exporter, order::Order, strategy::StrategyId};
 
     /// The clocks of stores and of other processes go on meanwhile, and leases run out.
     #[test]
@@ -375,7 +375,7 @@ mod tests {
     fn events_before_a_reset_are_dropped() {
         let order = Order::of(StrategyId::Safe, Product::default());
         let (recorder, mut tasks) = channel(true, Exporter::default().registry());
-        let mut order_recorder = recorder.start(order.stand_in(), &order);
+        let mut order_recorder = recorder.start(&(&order).into());
         for generation in ["before", "after"] {
             order_recorder.learn(0, &Generation(generation.to_owned()));
             order_recorder.note(0, EventKind::Read { since_ns: 0, stock: 1, sold: 0 });
@@ -395,7 +395,7 @@ mod tests {
         let crashed = EventKind::Unknown { step: Step::Work };
         for (end, last) in [(Some(crashed), "unknown"), (None, "released")] {
             let (recorder, mut tasks) = channel(true, Exporter::default().registry());
-            let mut order_recorder = recorder.start(order.stand_in(), &order);
+            let mut order_recorder = recorder.start(&(&order).into());
             let token = OrderRecorder::token(&order.id);
             let fencing_token = None;
             let until_ns = None;

@@ -35,6 +35,7 @@ mod tickets;
 use std::sync::Arc;
 
 use async_trait::async_trait;
+use futures_util::future::BoxFuture;
 use tokio::{
     sync::Semaphore,
     time::{self, Duration, Instant},
@@ -51,7 +52,7 @@ use crate::{
     history::recorder::OrderRecorder,
     lock_free::{Dependencies, LockFreeStrategy},
     order::{
-        Order,
+        ExtendedOrder, Order,
         receipt::{Failure, Receipt, failed_at},
         span,
     },
@@ -101,21 +102,25 @@ impl LockFreeStrategy for Queue {
         self.purchase(order, stock, receipt, recorder, None).await;
     }
 
-    async fn sell_observed(
-        &self,
-        order: &Order,
-        stock: &dyn Stock,
-        receipt: &mut Receipt,
-        recorder: &mut OrderRecorder,
-        observer: &WaitObserver<'_>,
-    ) {
-        self.purchase(order, stock, receipt, recorder, Some(observer)).await;
-        let result = match &receipt.failure {
-            Some(failure) if failure.is_rejection() => return,
-            Some(failure @ Failure::Backend { .. }) => Err(failure),
-            _ => Ok(receipt.outcome != Outcome::Busy),
-        };
-        observer.record_wait(result, receipt.wait);
+    fn execute<'a>(
+        &'a self,
+        order: &'a ExtendedOrder<'a>,
+        stock: &'a dyn Stock,
+        receipt: &'a mut Receipt,
+        recorder: &'a mut OrderRecorder,
+        observer: &'a WaitObserver<'a>,
+    ) -> BoxFuture<'a, ()> {
+        Box::pin(async move {
+            let observer = order.strategy.has_waiters().then_some(observer);
+            self.purchase(order, stock, receipt, recorder, observer).await;
+            let Some(observer) = observer else { return };
+            let result = match &receipt.failure {
+                Some(failure) if failure.is_rejection() => return,
+                Some(failure @ Failure::Backend { .. }) => Err(failure),
+                _ => Ok(receipt.outcome != Outcome::Busy),
+            };
+            observer.record_wait(result, receipt.wait);
+        })
     }
 
     async fn close(&self) {

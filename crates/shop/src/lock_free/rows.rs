@@ -5,6 +5,7 @@
 use std::sync::Arc;
 
 use async_trait::async_trait;
+use futures_util::future::BoxFuture;
 use parking_lot::Mutex;
 use tokio::time::Instant;
 use tracing::Instrument;
@@ -16,7 +17,7 @@ use crate::{
         attempts::{AttemptResult, Attempts, work},
     },
     order::{
-        Order,
+        ExtendedOrder, Order,
         receipt::{Failure, Receipt, failed_at},
         span,
     },
@@ -60,16 +61,21 @@ impl LockFreeStrategy for Rows {
         self.purchase(order, receipt, recorder, None).await;
     }
 
-    async fn sell_observed(
-        &self,
-        order: &Order,
-        _: &dyn Stock,
-        receipt: &mut Receipt,
-        recorder: &mut OrderRecorder,
-        observer: &WaitObserver<'_>,
-    ) {
-        self.purchase(order, receipt, recorder, Some(observer)).await;
-        observer.record_retries(receipt.retries);
+    fn execute<'a>(
+        &'a self,
+        order: &'a ExtendedOrder<'a>,
+        _: &'a dyn Stock,
+        receipt: &'a mut Receipt,
+        recorder: &'a mut OrderRecorder,
+        observer: &'a WaitObserver<'a>,
+    ) -> BoxFuture<'a, ()> {
+        Box::pin(async move {
+            let observer = order.strategy.has_waiters().then_some(observer);
+            self.purchase(order, receipt, recorder, observer).await;
+            if let Some(observer) = observer {
+                observer.record_retries(receipt.retries);
+            }
+        })
     }
 }
 

@@ -8,12 +8,11 @@ use tokio::time::{Duration, Instant};
 use crate::{
     measure::clock::millis,
     order::{
-        Order,
+        ExtendedOrder,
         receipt::{Failure, Receipt},
         span,
     },
     run_id::RunId,
-    strategy_key::StrategyKey,
 };
 use locklab_locks::mistake::Mistake;
 
@@ -51,7 +50,7 @@ impl PurchaseLog {
 
     /// Logs a purchase that has ended, if it failed or was slow. Internal to Locklab.
     #[doc(hidden)]
-    pub fn record(&self, strategy: StrategyKey, order: &Order, receipt: &Receipt) {
+    pub fn record(&self, order: &ExtendedOrder<'_>, receipt: &Receipt) {
         // These are backend faults, not caused by the request or by contention. A row lock timeout
         // only means a lost race.
         let is_server_error = |it: &&Failure| {
@@ -69,7 +68,7 @@ impl PurchaseLog {
         macro_rules! line {
             ($level:ident, $message:literal) => {
                 tracing::$level!(
-                    lock = strategy.row().name,
+                    lock = order.strategy.row().name,
                     mistake = order.faults.mistake().map(Mistake::name),
                     %product,
                     outcome = <&str>::from(receipt.outcome),

@@ -13,10 +13,9 @@ use tracing::{Level, Span, field::Empty, trace_span};
 use tracing_opentelemetry::OpenTelemetrySpanExt;
 
 use crate::{
-    order::{Order, receipt::Receipt},
+    order::{ExtendedOrder, receipt::Receipt},
     product::Product,
     run_id::RunId,
-    strategy_key::StrategyKey,
 };
 
 /// The target of all spans, by which collectors select them.
@@ -35,12 +34,7 @@ pub fn parent(headers: &dyn Extractor) -> Option<Context> {
 /// span. Internal to Locklab.
 #[doc(hidden)]
 #[must_use]
-pub fn request(
-    strategy: StrategyKey,
-    order: &Order,
-    method: &str,
-    parent: Option<Context>,
-) -> Span {
+pub fn request(order: &ExtendedOrder<'_>, method: &str, parent: Option<Context>) -> Span {
     let span = trace_span!(
         target: TARGET,
         "purchase",
@@ -52,7 +46,7 @@ pub fn request(
         url.scheme = "http",
         url.path = ROUTE,
         "error.type" = Empty,
-        lock = strategy.row().name,
+        lock = order.strategy.row().name,
         product = %order.items[0].product,
         order_id = order.id.as_str(),
         run_id = order.run_id.as_ref().map(RunId::as_str),

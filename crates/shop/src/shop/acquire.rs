@@ -47,7 +47,7 @@ impl LockedPurchase<'_> {
     /// Acquires the lock of every item, in turn, by `deadline`. If one lock is
     /// not acquired, all are released, and the result is `None`.
     pub async fn acquire_all(&mut self, deadline: Instant) -> Option<Vec<ItemLock>> {
-        let Order { items, patience: retry_options, ttl, .. } = self.order;
+        let Order { items, patience: retry_options, ttl, .. } = &*self.order.base;
         let mut rng = retry_options.rng();
         loop {
             let mut held = Vec::with_capacity(items.len());
@@ -120,7 +120,7 @@ impl LockedPurchase<'_> {
     /// time of the first lease. An order whose work takes longer than its TTL is let through: no
     /// lease could last for it.
     fn leases_outlast_work(&self, held: &[ItemLock]) -> bool {
-        let Order { delay, ttl, .. } = *self.order;
+        let Order { delay, ttl, .. } = *self.order.base;
         let work = if held.len() > 1 && delay < ttl { delay } else { Duration::ZERO };
         let is_lost = held.iter().any(|held| held.lease.is_lost());
         !is_lost && earliest_expiry(held).is_none_or(|expiry| Instant::now() + work < expiry)
@@ -136,7 +136,7 @@ impl LockedPurchase<'_> {
         let Self { order, shop, .. } = *self;
         let product = &order.items[item].product;
         let started = Instant::now();
-        let waiter_guard = shop.metrics.presence.of(self.strategy).wait(product);
+        let waiter_guard = shop.metrics.presence.of(self.order.strategy).wait(product);
         let FifoWait { fifo_permit, acquisition } = match self.uses_fifo(group) {
             true => self.wait_in_fifo(item, until).await,
             false => FifoWait::default(),
@@ -161,7 +161,7 @@ impl LockedPurchase<'_> {
         // A cart that has a session must not wait behind a request that still needs one.
         let has_session = group.is_some_and(|group| group.held.is_some());
         self.order.patience.policy == RetryPolicy::Fifo
-            && self.strategy.row().has_lock()
+            && self.order.strategy.row().has_lock()
             && !has_session
     }
 
@@ -187,7 +187,7 @@ impl LockedPurchase<'_> {
 
     /// Waits in the FIFO queue until this request may compete for the lock. `None`: timed out.
     async fn fifo_permit(&self, item: usize, until: Instant) -> Option<QueuePermit> {
-        let Order { items, ttl, delay, patience: retry_options, .. } = self.order;
+        let Order { items, ttl, delay, patience: retry_options, .. } = &*self.order.base;
         let needs_own = self.order.needs_own_leases();
         // The TTL that the lock would grant, which may be less than the order asks for.
         let requirements = LeaseRequirements {
@@ -195,7 +195,7 @@ impl LockedPurchase<'_> {
             delay: *delay,
             needs_own,
         };
-        let key = (self.strategy, items[item].product.clone());
+        let key = (self.order.strategy, items[item].product.clone());
         self.shop.fifo_queues.turn(key, requirements, until, &retry_options.gone).await
     }
 
@@ -247,7 +247,7 @@ impl LockedPurchase<'_> {
         let result = acquisition.result.as_ref().map(Option::is_some);
         let policy = self.order.patience.policy;
         if let Some(result) = self.observer.record_wait(result, waited)
-            && self.strategy.row().has_lock()
+            && self.order.strategy.row().has_lock()
         {
             self.shop.metrics.record_wait(policy, result, waited);
         }
@@ -262,14 +262,15 @@ impl LockedPurchase<'_> {
         lease: NewLease,
         fifo_permit: Option<QueuePermit>,
     ) -> ItemLock {
-        let Order { id, items, .. } = self.order;
+        let Order { id, items, .. } = &*self.order.base;
         let NewLease { lease, requested_at, is_generation_reused } = lease;
         self.recorder.learn(item, &lease.generation);
         let requested_ns = self.recorder.ns(requested_at);
         note_grant(self.recorder, item, &lease, requested_ns);
         let owners = self.shop.recorder.lease_owners();
         let token = lease.token();
-        let owner_guard = owners.register(self.strategy, &items[item].product, token, Some(id));
+        let owner_guard =
+            owners.register(self.order.strategy, &items[item].product, token, Some(id));
         ItemLock {
             lease,
             is_generation_reused,

@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     order::{
-        Order,
+        ExtendedOrder,
         receipt::{Failure, failed_at},
     },
     product::Product,
@@ -75,13 +75,14 @@ impl<'a> LockRequest<'a> {
     /// Makes one attempt. With `limit`, waits in the backend's queue. After `Ok(None)`, the order
     /// may retry.
     pub async fn attempt(&self, limit: Option<WaitLimit<'_>>) -> Result<Option<NewLease>, Failure> {
-        let LockedPurchase { strategy, order, manager, shop, stock, observer, .. } = *self.purchase;
+        let LockedPurchase { order, manager, shop, stock, observer, .. } = *self.purchase;
+        let strategy = order.strategy;
         let mut admitted = None;
         // The SQL locks have an admission of their own for their queues.
         let is_self_limited = limit.is_some() && manager.lock().shares_sessions();
         if !is_self_limited && attempt_limit::applies_to(strategy) {
             let queue = limit.map(|_| self.name);
-            let admit = shop.attempt_limits[strategy].admit(strategy, order, queue, self.until);
+            let admit = shop.attempt_limits[strategy].admit(order, queue, self.until);
             // Boxed, so that other purchases need no room for it.
             admitted = Box::pin(admit).await.map_err(failed_at(Step::Acquire))?;
             if admitted.is_none() {
@@ -144,7 +145,7 @@ impl<'a> LockRequest<'a> {
         &self,
         acquired: Result<Acquired, BackendError>,
     ) -> Result<Option<Box<Lease>>, Failure> {
-        let LockedPurchase { strategy, order, metrics, .. } = *self.purchase;
+        let LockedPurchase { order, metrics, .. } = *self.purchase;
         if !acquired.as_ref().is_err_and(BackendError::is_no_capacity) {
             metrics.attempts[attempt_outcome(&acquired)].increment(1);
         }
@@ -154,7 +155,7 @@ impl<'a> LockRequest<'a> {
             Err(error) if is_notified && error.is_no_capacity() => {
                 Err(failed_at(Step::Acquire)(error))
             }
-            acquired => self.last_attempt.lock().update(strategy, order, acquired),
+            acquired => self.last_attempt.lock().update(order, acquired),
         }
     }
 
@@ -176,22 +177,21 @@ impl NewLease {
 }
 
 /// The error for a lease that expired before its grant arrived.
-fn late_grant(backend: Backend) -> BackendError {
-    let session_limit = match backend {
+fn late_grant(strategy: StrategyKey) -> BackendError {
+    let session_limit = match strategy.row().backend {
         Backend::ZooKeeper => ". A lease lasts at most two thirds of --zookeeper-session-timeout",
         _ => "",
     };
     let cause =
         format!("the lease expired before it was granted. Send a longer ttl{session_limit}");
-    BackendError::Contended { backend: backend.into(), cause: cause.into() }
+    BackendError::Contended { backend: strategy.row().backend.into(), cause: cause.into() }
 }
 
 impl LastAttempt {
     /// Takes the reply to an attempt, and returns its lease. After `Ok(None)`, the order may retry.
     fn update(
         &mut self,
-        strategy: StrategyKey,
-        order: &Order,
+        order: &ExtendedOrder<'_>,
         acquired: Result<Acquired, BackendError>,
     ) -> Result<Option<Box<Lease>>, Failure> {
         *self = match acquired {
@@ -202,7 +202,7 @@ impl LastAttempt {
             Ok(Acquired::Outvoted { votes, .. }) => Self { votes: Some(votes), ..Self::default() },
             // Not for a cart, where a failure would rule out the retry of all its locks.
             Ok(Acquired::Late) if order.items.len() == 1 => {
-                Self { contention: Some(late_grant(strategy.row().backend)), ..Self::default() }
+                Self { contention: Some(late_grant(order.strategy)), ..Self::default() }
             }
             Ok(Acquired::Busy | Acquired::Late) => Self::default(),
             Err(error @ BackendError::Contended { .. }) => {

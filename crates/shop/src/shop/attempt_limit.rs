@@ -17,7 +17,7 @@ use tokio::{
 };
 
 use crate::{
-    order::Order,
+    order::ExtendedOrder,
     strategy::server::{Backend, Store},
     strategy_key::StrategyKey,
 };
@@ -95,8 +95,7 @@ impl AttemptLimit {
     /// Dropping the future leaves the queue.
     pub(super) async fn admit(
         &self,
-        strategy: StrategyKey,
-        order: &Order,
+        order: &ExtendedOrder<'_>,
         queue: Option<&Name>,
         until: Instant,
     ) -> Result<Option<Box<Admitted<'_>>>, BackendError> {
@@ -116,7 +115,7 @@ impl AttemptLimit {
         let Some(Ok(permit)) = gone.run_until_cancelled(permit).await else {
             let reason =
                 "too many lock requests are queued. Use fewer clients, or send a longer `wait`";
-            return Err(BackendError::no_capacity(strategy.row().backend.into(), reason));
+            return Err(BackendError::no_capacity(order.strategy.row().backend.into(), reason));
         };
         Ok(Some(Box::new(Admitted { permit: Some(permit), _place: place })))
     }
@@ -187,6 +186,7 @@ mod tests {
     use futures_util::{FutureExt, future::join_all};
 
     use super::*;
+    use crate::{order::Order, strategy::StrategyId};
 
     const CLIENTS: usize = 1_000;
     const LATENCY: Duration = Duration::from_millis(20);
@@ -255,11 +255,11 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn backend_queue_stays_short() {
         let limit = AttemptLimit::default();
-        let strategy = StrategyKey::default();
-        let order = Order::of(strategy.stand_in(), Name::default());
+        let order = Order::of(StrategyId::Etcd, Name::default());
+        let order = ExtendedOrder::from(&order);
         let [hot, other]: [Name; 2] = ["hot", "other"].map(|name| name.parse().unwrap());
         let until = Instant::now() + WAIT_MIN;
-        let admit = |name| limit.admit(strategy, &order, name, until);
+        let admit = |name| limit.admit(&order, name, until);
         let mut queued = Vec::new();
         while let Some(mut admitted) = admit(Some(&hot)).await.unwrap() {
             admitted.permit.take().unwrap().replied();

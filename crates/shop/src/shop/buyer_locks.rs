@@ -3,7 +3,7 @@
 
 use parking_lot::Mutex;
 
-use crate::{order::Order, product::Product, strategy_key::StrategyKey};
+use crate::{order::ExtendedOrder, product::Product, strategy_key::StrategyKey};
 use locklab_locks::name::Name;
 
 /// The number of buyers is bounded, because `fenced` keeps a counter for every lock name.
@@ -43,7 +43,7 @@ impl Default for BuyerLocks {
 impl BuyerLocks {
     /// Assigns a free buyer to an order, or else one whose lock was left behind. If all are in use,
     /// the order shares a buyer.
-    pub fn assign(&self, strategy: StrategyKey, order: &Order) -> Buyer<'_> {
+    pub fn assign(&self, order: &ExtendedOrder<'_>) -> Buyer<'_> {
         let mut table = self.table.lock();
         let next = table.next;
         let find = |accepts: fn(&Option<BuyerLock>) -> bool| {
@@ -59,7 +59,7 @@ impl BuyerLocks {
         if let Some(slot) = slot {
             table.slots[slot] = Some(BuyerLock {
                 name: name.clone(),
-                strategy,
+                strategy: order.strategy,
                 products: order.items.iter().map(|item| item.product.clone()).collect(),
                 is_left: false,
             });
@@ -111,17 +111,17 @@ mod tests {
     use std::collections::BTreeSet;
 
     use super::*;
-    use crate::strategy::StrategyId;
+    use crate::{order::Order, strategy::StrategyId};
 
     #[test]
     fn buyers_are_shared_neither_by_processes_nor_with_a_lock_left_behind() {
         let order = Order::of(StrategyId::Naive, Product::default());
         let locks = BuyerLocks::default();
-        let left = locks.assign(order.stand_in(), &order).name.clone();
+        let left = locks.assign(&(&order).into()).name.clone();
         let mut names = BTreeSet::new();
         for process in [&locks, &BuyerLocks::default()] {
             for _ in 0..2 * BUYERS {
-                let buyer = process.assign(order.stand_in(), &order);
+                let buyer = process.assign(&(&order).into());
                 names.insert(buyer.name.clone());
                 buyer.released();
             }

@@ -4,10 +4,10 @@
 use futures_util::future::BoxFuture;
 use tokio::time::{self, Duration, Instant};
 
-use super::{Shop, wait_observer::WaitObserver};
+use super::Shop;
 use crate::{
     order::{
-        Order,
+        ExtendedOrder, Order,
         receipt::{Failure, Receipt, failed_at},
     },
     outcome::Outcome,
@@ -19,7 +19,6 @@ use crate::{
         },
     },
     strategy::Family,
-    strategy_key::StrategyKey,
 };
 use locklab_locks::{
     error::BackendError,
@@ -50,24 +49,22 @@ impl Shop {
     #[doc(hidden)]
     pub fn execute_idempotent<'a>(
         &'a self,
-        strategy: StrategyKey,
-        order: &'a mut Order,
+        order: &'a mut ExtendedOrder<'_>,
         name: IdempotencyKey,
     ) -> BoxFuture<'a, (Receipt, Option<bool>)> {
         Box::pin(async move {
             let started = Instant::now();
             let stock = match self.stock(order.store()) {
                 Ok(stock) => stock,
-                Err(_) => return self.execute(strategy, order).await,
+                Err(_) => return self.execute(order).await,
             };
             let ttl = ANSWER_TTL.min(self.keep);
             let mut is_contended = false;
-            let mut receipt = match begin(stock, strategy, order, name, ttl).await {
+            let mut receipt = match begin(stock, order, name, ttl).await {
                 Ok((key, None)) => {
-                    order.key = Some(key);
-                    let observer =
-                        WaitObserver::new(strategy, order, &self.metrics, &self.backends);
-                    let receipt = self.sell(strategy, order, &observer).await;
+                    order.base.to_mut().key = Some(key);
+                    let observer = self.observer(order);
+                    let receipt = self.sell(order, &observer).await;
                     is_contended = observer.is_contended();
                     receipt
                 }
@@ -90,7 +87,7 @@ impl Shop {
                 receipt.fail(failed_at(Step::Write)(error));
             }
             receipt.duration = started.elapsed();
-            self.complete(strategy, order, receipt, is_contended)
+            self.complete(order, receipt, is_contended)
         })
     }
 }
@@ -99,8 +96,7 @@ impl Shop {
 /// if there is one.
 async fn begin(
     stock: &dyn Stock,
-    strategy: StrategyKey,
-    order: &Order,
+    order: &ExtendedOrder<'_>,
     name: IdempotencyKey,
     ttl: Duration,
 ) -> Result<(IdempotencyRecord, Option<StoredResult>), Failure> {
@@ -132,7 +128,7 @@ async fn begin(
         product: product.clone(),
         generation,
         claim: OwnerToken::random(),
-        order: order.fingerprint(strategy),
+        order: order.fingerprint(order.strategy),
         order_id: order.id.clone(),
         ttl,
     };
@@ -176,11 +172,11 @@ async fn back_off(order: &Order, deadline: Instant, backoff: &mut Duration) -> R
 }
 
 /// The longest time that the order may take, from its own limits.
-fn duration_max(order: &Order) -> Duration {
+fn duration_max(order: &ExtendedOrder<'_>) -> Duration {
     let retry_options = &order.patience;
     // Strategies without a lock may wait too: for a row, or in the queue.
     let waits = retry_options.policy != RetryPolicy::None
-        || order.stand_in().row().family == Family::LockFree;
+        || order.strategy.row().family == Family::LockFree;
     let wait = if waits { retry_options.wait } else { Duration::ZERO };
     wait + order.delay + order.ttl
 }

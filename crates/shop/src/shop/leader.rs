@@ -170,7 +170,7 @@ impl Shop {
         let product = &item.product;
         let stock = self.stock(order.stand_in().row().store)?;
         let job = Order { id: OwnerToken::random(), ..order.clone() };
-        let mut recorder = self.recorder.start(job.stand_in(), &job);
+        let mut recorder = self.recorder.start(&(&job).into());
         recorder.learn(0, generation);
         let since_ns = recorder.now();
         note_grant(&mut recorder, 0, lease, since_ns);

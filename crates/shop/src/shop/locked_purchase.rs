@@ -3,7 +3,7 @@
 use crate::{
     history::recorder::OrderRecorder,
     order::{
-        Order,
+        ExtendedOrder,
         lease_owners::LeaseOwnerGuard,
         receipt::{Failure, Receipt, failed_at},
     },
@@ -17,14 +17,12 @@ use crate::{
         wait_observer::WaitObserver,
     },
     stock::{Stock, sql::SqlStock},
-    strategy_key::StrategyKey,
 };
 use locklab_locks::{lease::manager::LockManager, step::Step, wait::pacing::Priority};
 
 /// An order in the critical section.
 pub struct LockedPurchase<'a> {
-    pub strategy: StrategyKey,
-    pub order: &'a Order,
+    pub order: &'a ExtendedOrder<'a>,
     pub manager: &'a LockManager,
     pub shop: &'a Shop,
     pub stock: &'a dyn Stock,
@@ -41,7 +39,7 @@ impl LockedPurchase<'_> {
     /// The failure of a wait behind other purchases that want the same lock.
     pub fn product_queue_timeout(&self) -> Failure {
         failed_at(Step::Acquire)(queue_timeout::in_product_queue(
-            self.strategy.row().backend.into(),
+            self.order.strategy.row().backend.into(),
         ))
     }
 

@@ -18,7 +18,7 @@ use super::{
 };
 use crate::{
     order::{
-        Order,
+        ExtendedOrder,
         receipt::{Failure, LOCK_WAS_BUSY, failed_at},
         span,
     },
@@ -38,13 +38,13 @@ use locklab_locks::{
 /// gets one even with `wait=0`.
 const POOL_WAIT_MIN: Duration = Duration::from_secs(1);
 
-impl LockedPurchase<'_> {
+impl<'a> LockedPurchase<'a> {
     /// Like [`Self::sell`], but with a mistake.
     ///
     /// # Cancellation
     /// As for [`Self::sell`].
     pub async fn sell_with(&mut self, mistake: Mistake) {
-        self.shop.metrics.count_mistake(self.strategy, mistake);
+        self.shop.metrics.count_mistake(self.order.strategy, mistake);
         let result = match mistake {
             Mistake::FailOpen => self.fail_open().await,
             Mistake::ReadBeforeLock => self.read_before_lock().await,
@@ -121,7 +121,7 @@ impl LockedPurchase<'_> {
     /// Locks the buyer, so two buyers of one product do not exclude each other.
     async fn wrong_key(&mut self) -> Result<(), Failure> {
         let generations = self.generations().await?;
-        let buyer = self.shop.buyer_locks.assign(self.strategy, self.order);
+        let buyer = self.shop.buyer_locks.assign(self.order);
         let Some(mut locks) = self.lock_buyer(&buyer.name, generations).await? else {
             return Ok(());
         };
@@ -143,17 +143,16 @@ impl LockedPurchase<'_> {
 
     /// The right steps, under a lock whose acquire is not atomic.
     async fn get_then_set(&mut self) {
-        let Self { strategy, order, manager, shop, stock, rows, metrics, observer, .. } = *self;
+        let Self { order, manager, shop, stock, rows, metrics, observer, .. } = *self;
         let lock = GetThenSet::new(
             Arc::clone(manager.lock()),
             Arc::clone(&shop.backends.redis),
-            strategy.row(),
+            order.strategy.row(),
             order,
         );
         let manager = &manager.with_lock(Arc::new(lock));
         let Self { receipt, recorder, .. } = self;
         let mut purchase = LockedPurchase {
-            strategy,
             order,
             manager,
             shop,
@@ -192,14 +191,13 @@ impl LockedPurchase<'_> {
         buyer: &Name,
         generations: Vec<Generation>,
     ) -> Result<Option<Locks>, Failure> {
-        let Self { strategy, manager, shop, stock, rows, metrics, observer, .. } = *self;
+        let Self { manager, shop, stock, rows, metrics, observer, .. } = *self;
         let (order, group) = self.buyer_request();
         let started = Instant::now();
         let acquire = async {
             let Self { receipt, recorder, .. } = self;
             let order = &order;
             let mut purchase = LockedPurchase {
-                strategy,
                 order,
                 manager,
                 shop,
@@ -226,12 +224,12 @@ impl LockedPurchase<'_> {
 
     /// How to request a buyer's lock. A database lock keeps a connection during the work, so the
     /// request waits for its products' share of the pool, as the waiters for their locks do.
-    fn buyer_request(&self) -> (Order, Option<Group>) {
+    fn buyer_request(&self) -> (ExtendedOrder<'a>, Option<Group>) {
         let mut order = self.order.clone();
         if !self.manager.lock().shares_sessions() {
             return (order, None);
         }
-        let retry_options = &mut order.patience;
+        let retry_options = &mut order.base.to_mut().patience;
         if !matches!(retry_options.policy, RetryPolicy::Notify | RetryPolicy::Fifo) {
             retry_options.policy = RetryPolicy::Notify;
             retry_options.wait = retry_options.wait.max(POOL_WAIT_MIN);

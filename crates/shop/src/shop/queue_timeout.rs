@@ -8,8 +8,8 @@ use futures_util::future::{join_all, try_join_all};
 
 use crate::{
     backends::Backends,
-    order::Order,
-    strategy::{Expected, Strategy, server::Backend},
+    order::{ExtendedOrder, Order},
+    strategy::{Expected, server::Backend},
 };
 use locklab_locks::{
     clients::{redlock::RedlockClient, sql::SqlClient},
@@ -36,18 +36,18 @@ pub(crate) fn is_in_product_queue(error: &BackendError) -> bool {
 /// cause is contention. `has_met_holder`: the purchase has seen that the lock was held.
 pub(super) async fn diagnose(
     backends: &Backends,
-    strategy: &Strategy,
-    order: &Order,
+    order: &ExtendedOrder<'_>,
     has_met_holder: bool,
     timeout: &mut BackendError,
 ) {
     // The first purchase in the queue waits for the lock only if it has a connection.
     if is_in_product_queue(timeout)
         && !has_met_holder
-        && let Some(pool) = pools(backends, strategy, order).find(|pool| pool.is_exhausted())
+        && let Some(pool) = pools(backends, order).find(|pool| pool.is_exhausted())
     {
         *timeout = pool.exhausted_error();
     }
+    let strategy = order.strategy.row();
     let store = order.store().into();
     // `layered` sells without its lock service.
     let is_dispensable = strategy.expected == Expected::ExactInLayers;
@@ -61,11 +61,10 @@ pub(super) async fn diagnose(
 /// The SQL connection pools that a purchase uses.
 fn pools<'a>(
     backends: &'a Backends,
-    strategy: &Strategy,
-    order: &Order,
+    order: &ExtendedOrder<'_>,
 ) -> impl Iterator<Item = &'a SqlClient> {
     let stock = backends.database(order.store().into()).map(|database| &*database.stock);
-    stock.into_iter().chain(backends.sessions(strategy))
+    stock.into_iter().chain(backends.sessions(order.strategy.row()))
 }
 
 /// Fails unless the backend responds now.

@@ -70,7 +70,11 @@ impl LockedPurchase<'_> {
             self.violate(Violation::Release);
         }
         if !lease.excludes_nobody() {
-            self.shop.metrics.presence.of(self.strategy).free(&self.order.items[item].product);
+            self.shop
+                .metrics
+                .presence
+                .of(self.order.strategy)
+                .free(&self.order.items[item].product);
         }
         let may_hand_over = fifo_permit.is_some()
             && self.may_hand_over()

@@ -20,7 +20,7 @@ use super::{
 use crate::{
     lock_free::Dependencies,
     metrics::definitions as def,
-    order::{Order, receipt::Receipt},
+    order::{ExtendedOrder, receipt::Receipt},
     outcome::Outcome,
     product::{Item, Product},
     strategy::StrategyId,
@@ -135,8 +135,8 @@ impl StuckLocks {
     }
 
     /// Starts to watch the products of a `busy` purchase, and stops when a purchase gets the lock.
-    pub(super) fn note(&self, strategy: StrategyKey, order: &Order, receipt: &Receipt) {
-        let Some(watchlist) = &self.0[strategy] else { return };
+    pub(super) fn note(&self, order: &ExtendedOrder<'_>, receipt: &Receipt) {
+        let Some(watchlist) = &self.0[order.strategy] else { return };
         // With a mistake, a purchase can end without the product's lock, which may still be stuck.
         let had_lock = receipt.lock_acquired && order.faults.mistake() != Some(Mistake::WrongKey);
         let mut blocked = watchlist.blocked.lock();

@@ -12,16 +12,14 @@ use super::{
 };
 use crate::{
     backends::Backends,
-    order::{Order, receipt::Failure},
-    strategy_key::StrategyKey,
+    order::{ExtendedOrder, receipt::Failure},
 };
 use locklab_locks::wait::pacing::Priority;
 
 /// Internal to Locklab.
 #[doc(hidden)]
 pub struct WaitObserver<'a> {
-    strategy: StrategyKey,
-    order: &'a Order,
+    order: &'a ExtendedOrder<'a>,
     metrics: &'a ShopMetrics,
     backends: &'a Backends,
     is_contended: AtomicBool,
@@ -29,12 +27,11 @@ pub struct WaitObserver<'a> {
 
 impl<'a> WaitObserver<'a> {
     pub(super) fn new(
-        strategy: StrategyKey,
-        order: &'a Order,
+        order: &'a ExtendedOrder<'a>,
         metrics: &'a ShopMetrics,
         backends: &'a Backends,
     ) -> Self {
-        Self { strategy, order, metrics, backends, is_contended: AtomicBool::new(false) }
+        Self { order, metrics, backends, is_contended: AtomicBool::new(false) }
     }
 
     /// Whether the purchase has found a lock held, or has waited behind another purchase.
@@ -48,7 +45,7 @@ impl<'a> WaitObserver<'a> {
 
     /// Counts the purchase as a waiter for each of its products, until the guards are dropped.
     pub(crate) fn wait(&self) -> Vec<Waiting<'a>> {
-        let wait = |item: &'a _| self.metrics.presence.of(self.strategy).wait(item);
+        let wait = |item: &'a _| self.metrics.presence.of(self.order.strategy).wait(item);
         self.order.items.iter().map(|item| wait(&item.product)).collect()
     }
 
@@ -64,17 +61,10 @@ impl<'a> WaitObserver<'a> {
         if let Failure::Backend { error, .. } = failure
             && (error.is_no_capacity() || is_in_product_queue(error))
         {
-            let Self { backends, strategy, order, .. } = *self;
+            let Self { backends, order, .. } = *self;
             let has_met_holder = self.is_contended();
             // Boxed, so that other purchases need no room for it.
-            Box::pin(queue_timeout::diagnose(
-                backends,
-                strategy.row(),
-                order,
-                has_met_holder,
-                error,
-            ))
-            .await;
+            Box::pin(queue_timeout::diagnose(backends, order, has_met_holder, error)).await;
             if is_in_product_queue(error) {
                 self.set_contended();
             }
@@ -97,10 +87,10 @@ impl<'a> WaitObserver<'a> {
         let was_unsent = self.order.patience.gone.is_cancelled()
             || matches!(result, Err(Failure::Backend { error, .. }) if error.is_no_capacity());
         if outcome == Attempted::Contended && was_unsent && !self.is_contended() {
-            self.metrics.waits[self.strategy].no_capacity.increment(1);
+            self.metrics.waits[self.order.strategy].no_capacity.increment(1);
             return None;
         }
-        let metrics = &self.metrics.of(self.strategy).lock;
+        let metrics = &self.metrics.of(self.order.strategy).lock;
         metrics.acquisitions[outcome].increment(1);
         metrics.wait[outcome].record(waited);
         Some(outcome)
@@ -108,28 +98,28 @@ impl<'a> WaitObserver<'a> {
 
     /// Records the retries of a purchase that locks rows.
     pub(crate) fn record_retries(&self, retries: u32) {
-        let by_policy = &self.metrics.of(self.strategy).lock.retries;
+        let by_policy = &self.metrics.of(self.order.strategy).lock.retries;
         by_policy[self.order.patience.policy].record(f64::from(retries));
     }
 
     /// Records a hold that has ended, and how much of it was Locklab's own delay.
     pub(crate) fn record_hold(&self, held: Duration, priority: &Priority) {
-        self.metrics.of(self.strategy).lock.hold.record(held);
+        self.metrics.of(self.order.strategy).lock.hold.record(held);
         if let Some(lag) = priority.lag() {
-            self.metrics.waits[self.strategy].hold_lag.record(lag.min(held));
+            self.metrics.waits[self.order.strategy].hold_lag.record(lag.min(held));
         }
     }
 
     /// Counts the purchase as inside the critical section of its rows.
     pub(crate) fn enter(&self) -> Inside<'a> {
-        self.metrics.presence.of(self.strategy).enter(&self.order.items)
+        self.metrics.presence.of(self.order.strategy).enter(&self.order.items)
     }
 
     /// Records that the purchase leaves that section, and starts to release its rows.
     pub(crate) fn leave(&self, inside: Inside<'_>) {
         drop(inside);
         for item in &self.order.items {
-            self.metrics.presence.of(self.strategy).free(&item.product);
+            self.metrics.presence.of(self.order.strategy).free(&item.product);
         }
     }
 }

@@ -27,7 +27,7 @@ use locklab_locks::{
 use locklab_report::RunEntry;
 use locklab_shop::{
     measure::clock,
-    order::Order,
+    order::{ExtendedOrder, Order},
     outcome::Outcome,
     shop::{Shop, leader::LeaderEvent},
 };
@@ -176,7 +176,8 @@ pub async fn buy(
         }
         order.faults = Faults::with_mistake(faults.clone(), mistake, Arc::clone(metrics));
         let began_ns = clock::now_ns();
-        let (receipt, is_contended) = shop.execute(strategy, &order).await;
+        let (receipt, is_contended) =
+            shop.execute(&ExtendedOrder::borrowed(strategy, &order)).await;
         purchases.entries.push(RunEntry::new(buyer, &order, &receipt, began_ns, clock::now_ns()));
         purchases.contended += usize::from(is_contended == Some(true));
         if Instant::now() >= deadline || receipt.outcome == Outcome::SoldOut {
