@@ -9,6 +9,7 @@
 //! | `repaired-ttl` | `pitfalls` passes it: the flaw of `late-ttl` only delays the next buyer |
 //! | `no-ledger` | `oversell` fails it |
 //! | `opaque` | `/locks` and `pitfalls` cannot inspect it |
+//! | `no-server` | it is unavailable, because its own backend is not configured |
 
 use std::{process::ExitCode, sync::Arc};
 
@@ -46,6 +47,8 @@ fn main() -> Result<ExitCode, RegisterError> {
             .expected(Expected::ExactWithinTtl),
         Definition::lock_free("no-ledger", StrategyId::Atomic, |_| Ok(Arc::new(NoLedger))),
         Definition::lock("opaque", StrategyId::Safe, |_| Ok(Arc::new(Opaque))),
+        Definition::lock("no-server", StrategyId::Safe, |_| Err("it has no address".to_owned()))
+            .backend("memcached"),
     ])?;
     Ok(locklab::program::run())
 }

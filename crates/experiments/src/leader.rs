@@ -43,7 +43,7 @@ pub async fn run(context: &RunContext, args: &LeaderArgs) -> Result<Report, Scen
 
 fn title(strategy: StrategyKey) -> String {
     let row = strategy.row();
-    let backend = <&str>::from(strategy.row().backend);
+    let backend = strategy.backend_name();
     let renewed = if strategy == StrategyId::Fenced { " with renewal" } else { "" };
     let tokens = match row.has_fencing_token() {
         true => "with fencing tokens",

@@ -47,11 +47,19 @@ impl fmt::Debug for RegisterError {
 pub fn register(custom: impl IntoIterator<Item = Definition>) -> Result<(), RegisterError> {
     let definitions = with_bundled(custom.into_iter().collect()).map_err(RegisterError)?;
     let added = definitions.iter().zip(COLOURS.iter().cycle()).map(|(definition, colour)| {
-        let Definition { row, mut details, is_custom, has_own_layout, .. } = *definition;
+        let Definition { row, mut details, is_custom, has_own_layout, own_backend, .. } =
+            *definition;
         if details.colour.is_empty() {
             details.colour = colour;
         }
-        AddedStrategy { row, details, is_custom, has_own_layout, lacks_holders: false.into() }
+        AddedStrategy {
+            row,
+            details,
+            is_custom,
+            has_own_layout,
+            own_backend,
+            lacks_holders: false.into(),
+        }
     });
     if !strategy_key::set_added(added.collect()) {
         let reason = "the set of strategies is already in use. Call `register` only once, at the \
@@ -113,6 +121,8 @@ mod tests {
             (vec![named("safe")], "\"safe\": a built-in strategy"),
             (vec![named("a"), named("b"), named("a")], "\"a\": it is defined twice"),
             (vec![named("a"); CUSTOM_MAX + 1], "the limit is 16"),
+            (vec![named("a").backend("redis")], "unlike Locklab's own backends"),
+            (vec![lock("a", StrategyId::Etcd).backend("consul")], "a backend of its own needs"),
             (vec![lock("a", StrategyId::Atomic)], "needs a base that is a lock"),
             (vec![lock("a", StrategyId::Etcd).store(Store::MySql)], "only a lock in one Redis"),
             (vec![lock("a", StrategyId::Layered).store(Store::Redis)], "needs an SQL store"),

@@ -56,7 +56,7 @@ use crate::{
     },
     stock::{AuditInput, Stock, ledger::Tally, stores::Stocks},
     strategy::{
-        Expected, Strategy, StrategyId,
+        Expected, StrategyId,
         server::{Backend, Store},
     },
     strategy_key::{StrategyKey, StrategyMap},
@@ -206,7 +206,9 @@ impl Shop {
     }
 
     fn observer<'a>(&'a self, order: &'a ExtendedOrder<'a>) -> WaitObserver<'a> {
-        WaitObserver::new(order, &self.metrics, &self.backends)
+        let own_lock =
+            order.strategy.own_backend().and_then(|_| self.lock_manager_of(order.strategy));
+        WaitObserver::new(order, &self.metrics, &self.backends, own_lock.map(|it| &**it))
     }
 
     async fn sell(&self, order: &ExtendedOrder<'_>, observer: &WaitObserver<'_>) -> Receipt {
@@ -214,7 +216,7 @@ impl Shop {
         let strategy = order.strategy;
         let mut receipt = Receipt::blank(order.items.len());
         let store = order.store();
-        let stock = match self.check_backends(strategy.row(), order) {
+        let stock = match self.check_backends(order) {
             Ok(stock) => stock,
             Err(error) => {
                 receipt.fail(failed_at(Step::Acquire)(error));
@@ -242,7 +244,7 @@ impl Shop {
                 }
             }
             StrategyImpl::Absent(reason) => {
-                let backend = strategy.row().backend.into();
+                let backend = strategy.backend_name();
                 let cause = reason.clone().into();
                 let error = BackendError::Unavailable { backend, cause };
                 receipt.fail(failed_at(Step::Acquire)(error));
@@ -273,12 +275,14 @@ impl Shop {
     }
 
     /// Returns the stock of an order, unless a backend is reachable but would break the guarantee.
-    fn check_backends(&self, row: &Strategy, order: &Order) -> Result<&dyn Stock, BackendError> {
+    fn check_backends(&self, order: &ExtendedOrder<'_>) -> Result<&dyn Stock, BackendError> {
+        let row = order.strategy.row();
         let stock = self.stock(order.store())?;
         stock.fit(&order.items)?;
         // An SQL store does not check the Redis of its lock, which may be about to evict keys.
         if row.store != Store::Redis
             && row.backend == Backend::Redis
+            && order.strategy.own_backend().is_none()
             && row.expected != Expected::ExactInLayers
             && order.faults.mistake() != Some(Mistake::FailOpen)
         {

@@ -99,23 +99,13 @@ impl Strategy {
         self.family == Family::Lock && self.expected != Expected::Oversells
     }
 
-    /// Where its locks are kept. Strategies that sell from the same store exclude each other only
-    /// if their locks are in the same place.
-    #[must_use]
-    pub fn lock_place(&self) -> &'static str {
+    /// [`Self::lock_place`], unless the strategy has a backend of its own.
+    pub(crate) fn built_in_lock_place(&self) -> &'static str {
         match self.expected {
             // In the memory of the process.
             Expected::ExactOnOneServer => self.name,
             _ => self.backend.into(),
         }
-    }
-
-    /// Whether its lock is a key in one Redis, or in several.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn has_redis_lock(&self) -> bool {
-        let places = [Backend::Redis, Backend::Redlock].map(<&str>::from);
-        self.has_lock() && places.contains(&self.lock_place())
     }
 
     /// Whether purchases keep the rows locked that they read.

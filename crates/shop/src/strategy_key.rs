@@ -35,6 +35,7 @@ pub(crate) struct AddedStrategy {
     pub details: Details,
     pub is_custom: bool,
     pub has_own_layout: bool,
+    pub own_backend: Option<&'static str>,
     /// Known only once its lock has been built.
     pub lacks_holders: AtomicBool,
 }
@@ -101,6 +102,31 @@ impl StrategyKey {
         self.added().is_some_and(|it| it.has_own_layout)
     }
 
+    /// The server that keeps its locks, if that is none of Locklab's backends. The row then has
+    /// Redis as its backend, which selects behaviour, and must not be shown.
+    #[must_use]
+    pub fn own_backend(self) -> Option<&'static str> {
+        self.added()?.own_backend
+    }
+
+    /// The name of its backend on pages and in errors.
+    #[must_use]
+    pub fn backend_name(self) -> &'static str {
+        self.own_backend().unwrap_or_else(|| self.row().backend.into())
+    }
+
+    /// Like [`Strategy::lock_place`], without its search for the key.
+    pub(crate) fn lock_place(self) -> &'static str {
+        self.own_backend().unwrap_or_else(|| self.row().built_in_lock_place())
+    }
+
+    /// The name of the server that grants its leases. `None` if no server does.
+    #[must_use]
+    pub fn lock_service(self) -> Option<&'static str> {
+        let name = self.backend_name();
+        (self.row().has_lock() && self.lock_place() == name).then_some(name)
+    }
+
     /// Records that its lock does not implement `Lock::holders`.
     pub(crate) fn set_lacks_holders(self) {
         if let Some(added) = self.added() {
@@ -161,6 +187,21 @@ impl Strategy {
     #[expect(clippy::disallowed_fields, reason = "only for a row that has no key")]
     pub fn key(&self) -> StrategyKey {
         self.name.parse().unwrap_or_else(|_| self.id.into())
+    }
+
+    /// Where its locks are kept. Strategies that sell from the same store exclude each other only
+    /// if their locks are in the same place.
+    #[must_use]
+    pub fn lock_place(&self) -> &'static str {
+        self.key().own_backend().unwrap_or_else(|| self.built_in_lock_place())
+    }
+
+    /// Whether its lock is a key in one Redis, or in several.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_redis_lock(&self) -> bool {
+        let places = [Backend::Redis, Backend::Redlock].map(<&str>::from);
+        self.has_lock() && places.contains(&self.lock_place())
     }
 
     /// The mistakes that a purchase can make with this strategy's lock.

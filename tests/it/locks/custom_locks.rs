@@ -90,6 +90,19 @@ async fn a_server_attributes_nothing_to_the_base() {
     assert_names_only("no-nx", &log(server).await);
 }
 
+#[tokio::test]
+async fn an_own_backend_is_not_called_redis() {
+    let server = Server::run(command_of(&example("broken_locks"), &[]));
+    let reply = server.post("/purchase?lock=no-server").await.with_status(503);
+    assert!(reply.text.contains("memcached is unavailable"), "{}", reply.text);
+    let strategy = server.strategy("no-server").await;
+    assert_eq!(strategy["lock_service"], "memcached");
+    assert!(!strategy["mistakes"].to_string().contains("get-then-set"), "{strategy}");
+    assert!(page(&server, "/strategies").await.contains("<code>memcached</code>"));
+    assert_eq!(server.strategy("safe").await["lock_service"], "redis");
+    assert!(server.strategy("mutex").await["lock_service"].is_null());
+}
+
 /// The buyers are child processes, so this also shows that they get the lock and not its base.
 #[tokio::test]
 async fn a_report_attributes_nothing_to_the_base() {

@@ -117,7 +117,7 @@ fn describe_overlap(
 fn lock_backend<'a>(lease: &HeldLease<'a>) -> &'a str {
     let lock = lease.origin.lock;
     let strategy = lock.parse::<StrategyKey>().ok().filter(|it| !it.has_own_layout());
-    strategy.map_or(lock, |it| it.row().lock_place())
+    strategy.map_or(lock, |it| it.lock_place())
 }
 
 /// Does the same as [`overlaps`] for the validity periods of leases, but only counts pairs of the

@@ -189,7 +189,7 @@ fn regressions(tally: &Tally, sales: &[OrderSale<'_, '_>]) -> Vec<String> {
     for (sold, is_rolled_back) in sales.iter().zip(rolled_back(tally, sales)) {
         let Some(token) = sold.sale.fencing_token else { continue };
         let strategy = sold.sale.origin.lock.parse::<StrategyKey>();
-        let issuer = strategy.map_or("", |id| id.row().backend.into());
+        let issuer = strategy.map_or("", StrategyKey::backend_name);
         let newest = by_issuer.entry(issuer).or_default();
         match newest.filter(|(newer, _)| token < *newer) {
             None => *newest = Some((token, sold)),

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use strum::VariantArray;
+
 use crate::{
     backends::Backends,
     lock_free::LockFreeStrategy,
@@ -40,6 +42,7 @@ pub struct Definition {
     pub(super) constructor: Constructor,
     pub(super) is_custom: bool,
     pub(super) has_own_layout: bool,
+    pub(super) own_backend: Option<&'static str>,
     pub(super) base: StrategyId,
 }
 
@@ -83,7 +86,15 @@ impl Definition {
             round_trips: 0,
             round_trips_needed: 0,
         };
-        Self { row, details, constructor, is_custom: true, has_own_layout: true, base }
+        Self {
+            row,
+            details,
+            constructor,
+            is_custom: true,
+            has_own_layout: true,
+            own_backend: None,
+            base,
+        }
     }
 
     /// Sets its caption on pages and in reports, such as "Redis lock with UNLINK".
@@ -126,6 +137,14 @@ impl Definition {
         self
     }
 
+    /// Names the server that keeps its locks, such as `memcached`, if Locklab has no client for it.
+    /// Pages and errors then use this name. The lock brings its own client, and its base must be a
+    /// lock in one Redis, such as `StrategyId::Safe`.
+    pub fn backend(mut self, name: &'static str) -> Self {
+        self.own_backend = Some(name);
+        self
+    }
+
     /// Sets its colour on pages, such as `#00a0b0`.
     pub(super) fn colour(mut self, colour: &'static str) -> Self {
         self.details.colour = colour;
@@ -150,11 +169,18 @@ impl Definition {
         let Self { row, constructor, base, .. } = self;
         // The name becomes part of URLs, metric labels, CSS selectors, product names and file
         // names.
-        let is_valid_name = row.name.len() <= NAME_MAX
-            && row.name.starts_with(|it: char| it.is_ascii_lowercase())
-            && row.name.chars().all(|it| matches!(it, 'a'..='z' | '0'..='9' | '-'));
-        if !is_valid_name {
+        let is_valid = |name: &str| {
+            name.len() <= NAME_MAX
+                && name.starts_with(|it: char| it.is_ascii_lowercase())
+                && name.chars().all(|it| matches!(it, 'a'..='z' | '0'..='9' | '-'))
+        };
+        if !is_valid(row.name) {
             return Err("use 1 to 24 lowercase letters, digits or dashes, and start with a letter");
+        }
+        let is_built_in = |name| Backend::VARIANTS.iter().any(|it| <&str>::from(*it) == name);
+        if self.own_backend.is_some_and(|name| !is_valid(name) || is_built_in(name)) {
+            return Err("name its backend with 1 to 24 lowercase letters, digits or dashes, and \
+                unlike Locklab's own backends");
         }
         let is_redis_lock = row.family == Family::Lock && row.backend == Backend::Redis;
         match (constructor, row.family) {
@@ -163,6 +189,10 @@ impl Definition {
             }
             (Constructor::LockFree(_), Family::Lock) => {
                 Err("a lock-free strategy needs a lock-free base, such as StrategyId::Atomic")
+            }
+            _ if self.own_backend.is_some() && !(is_redis_lock && self.has_own_layout) => {
+                Err("a backend of its own needs `Definition::lock`, and a base such as \
+                    StrategyId::Safe")
             }
             _ if row.store != base.row().store && !is_redis_lock => {
                 Err("only a lock in one Redis can change its store. Choose a base with that store")

@@ -184,7 +184,7 @@ fn late_grant(strategy: StrategyKey) -> BackendError {
     };
     let cause =
         format!("the lease expired before it was granted. Send a longer ttl{session_limit}");
-    BackendError::Contended { backend: strategy.row().backend.into(), cause: cause.into() }
+    BackendError::Contended { backend: strategy.backend_name(), cause: cause.into() }
 }
 
 impl LastAttempt {

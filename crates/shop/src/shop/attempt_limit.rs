@@ -115,7 +115,7 @@ impl AttemptLimit {
         let Some(Ok(permit)) = gone.run_until_cancelled(permit).await else {
             let reason =
                 "too many lock requests are queued. Use fewer clients, or send a longer `wait`";
-            return Err(BackendError::no_capacity(order.strategy.row().backend.into(), reason));
+            return Err(BackendError::no_capacity(order.strategy.backend_name(), reason));
         };
         Ok(Some(Box::new(Admitted { permit: Some(permit), _place: place })))
     }

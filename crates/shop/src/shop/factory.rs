@@ -91,6 +91,7 @@ impl Dependencies<'_> {
             strategy.set_lacks_holders();
         }
         if row.store != Store::Redis
+            && strategy.own_backend().is_none()
             && key == Some(lock_key(&backends.redis, product.as_str()).to_string())
         {
             return Err(format!(

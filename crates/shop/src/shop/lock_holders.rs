@@ -109,9 +109,9 @@ impl LookupFailure {
     /// Whether it only adds the names of added strategies to an earlier failure of their backend.
     fn repeats(&self, earlier: &[Self]) -> bool {
         let has_failed = |backend| {
-            earlier.iter().flat_map(|it| &it.strategies).any(|it| it.row().backend == backend)
+            earlier.iter().flat_map(|it| &it.strategies).any(|it| it.backend_name() == backend)
         };
-        self.strategies.iter().all(|it| it.is_added() && has_failed(it.row().backend))
+        self.strategies.iter().all(|it| it.is_added() && has_failed(it.backend_name()))
     }
 }
 
@@ -234,7 +234,7 @@ impl Shop {
         for (id, strategy_impl) in self.strategies.entries() {
             let StrategyImpl::Lock(manager) = strategy_impl else { continue };
             let Some(holders) = manager.lock().holders() else { continue };
-            let place = (id.row().backend.into(), holders.called(&Product::default()));
+            let place = (id.backend_name(), holders.called(&Product::default()));
             match groups.iter_mut().find(|group| group.place == place) {
                 Some(group) => group.strategies.push(id),
                 None => groups.push(LockGroup { strategies: vec![id], manager, place }),

@@ -39,7 +39,7 @@ impl LockedPurchase<'_> {
     /// The failure of a wait behind other purchases that want the same lock.
     pub fn product_queue_timeout(&self) -> Failure {
         failed_at(Step::Acquire)(queue_timeout::in_product_queue(
-            self.order.strategy.row().backend.into(),
+            self.order.strategy.backend_name(),
         ))
     }
 

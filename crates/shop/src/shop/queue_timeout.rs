@@ -4,7 +4,7 @@
 //! The timeout itself does not tell. A stalled backend fills every queue in front of it, and so
 //! does a full pool.
 
-use futures_util::future::{join_all, try_join_all};
+use futures_util::future::{join_all, try_join};
 
 use crate::{
     backends::Backends,
@@ -14,6 +14,7 @@ use crate::{
 use locklab_locks::{
     clients::{redlock::RedlockClient, sql::SqlClient},
     error::BackendError,
+    lease::manager::LockManager,
 };
 
 /// The cause of a timeout in a queue that has only purchases of one product.
@@ -36,6 +37,7 @@ pub(crate) fn is_in_product_queue(error: &BackendError) -> bool {
 /// cause is contention. `has_met_holder`: the purchase has seen that the lock was held.
 pub(super) async fn diagnose(
     backends: &Backends,
+    own_lock: Option<&LockManager>,
     order: &ExtendedOrder<'_>,
     has_met_holder: bool,
     timeout: &mut BackendError,
@@ -48,11 +50,19 @@ pub(super) async fn diagnose(
         *timeout = pool.exhausted_error();
     }
     let strategy = order.strategy.row();
-    let store = order.store().into();
-    // `layered` sells without its lock service.
-    let is_dispensable = strategy.expected == Expected::ExactInLayers;
-    let needed = [store, if is_dispensable { store } else { strategy.backend }];
-    let checks = try_join_all(needed.map(|backend| check_health(backends, backend, order)));
+    let lock_service = async {
+        match own_lock {
+            // `layered` sells without its lock service.
+            _ if strategy.expected == Expected::ExactInLayers => Ok(()),
+            // It has no health probe, and this is the only read that a lock offers.
+            Some(manager) => match manager.lock().time_left(&order.items[0].product).await {
+                Err(error) if error.is_outage() => Err(error),
+                _ => Ok(()),
+            },
+            None => check_health(backends, strategy.backend, order).await,
+        }
+    };
+    let checks = try_join(check_health(backends, order.store().into(), order), lock_service);
     if let Some(Err(outage)) = order.patience.gone.run_until_cancelled(checks).await {
         *timeout = outage;
     }

@@ -148,7 +148,7 @@ impl Shop {
                     // too.
                     match cleared {
                         // A lock in the stock's Redis is freed regardless of its holder.
-                        Ok(()) if id.row().backend == Backend::Redis => {}
+                        Ok(()) if id.backend_name() == <&str>::from(Backend::Redis) => {}
                         Ok(()) => {
                             let owner = holder(&**lock, product).await;
                             remaining.extend(owner.map(|owner| (id, lock, owner)));

@@ -14,7 +14,7 @@ use crate::{
     backends::Backends,
     order::{ExtendedOrder, receipt::Failure},
 };
-use locklab_locks::wait::pacing::Priority;
+use locklab_locks::{lease::manager::LockManager, wait::pacing::Priority};
 
 /// Internal to Locklab.
 #[doc(hidden)]
@@ -22,6 +22,8 @@ pub struct WaitObserver<'a> {
     order: &'a ExtendedOrder<'a>,
     metrics: &'a ShopMetrics,
     backends: &'a Backends,
+    /// The strategy's lock, if that has a backend of its own.
+    own_lock: Option<&'a LockManager>,
     is_contended: AtomicBool,
 }
 
@@ -30,8 +32,9 @@ impl<'a> WaitObserver<'a> {
         order: &'a ExtendedOrder<'a>,
         metrics: &'a ShopMetrics,
         backends: &'a Backends,
+        own_lock: Option<&'a LockManager>,
     ) -> Self {
-        Self { order, metrics, backends, is_contended: AtomicBool::new(false) }
+        Self { order, metrics, backends, own_lock, is_contended: AtomicBool::new(false) }
     }
 
     /// Whether the purchase has found a lock held, or has waited behind another purchase.
@@ -61,10 +64,11 @@ impl<'a> WaitObserver<'a> {
         if let Failure::Backend { error, .. } = failure
             && (error.is_no_capacity() || is_in_product_queue(error))
         {
-            let Self { backends, order, .. } = *self;
+            let Self { backends, own_lock, order, .. } = *self;
             let has_met_holder = self.is_contended();
             // Boxed, so that other purchases need no room for it.
-            Box::pin(queue_timeout::diagnose(backends, order, has_met_holder, error)).await;
+            Box::pin(queue_timeout::diagnose(backends, own_lock, order, has_met_holder, error))
+                .await;
             if is_in_product_queue(error) {
                 self.set_contended();
             }

@@ -34,7 +34,7 @@ use crate::{
         idempotency::IdempotencyRecord,
         ledger::{Generation, Sale, Sold, StockSnapshot, Tally},
     },
-    strategy::{Strategy, server::Store},
+    strategy::server::Store,
     strategy_key::StrategyKey,
 };
 use locklab_locks::{
@@ -130,8 +130,8 @@ impl RedisStock {
             let result = key.sold(sales.iter().map(Sale::line).collect());
             write.arg(TimedResult { result, times: times.copied() }.encode()?).arg(ttl_ms(key));
         }
-        let row = strategy.map(StrategyKey::row);
-        write.arg(row.map_or("", Strategy::lock_place)).arg(row.map_or("", |row| row.name));
+        write.arg(strategy.map_or("", StrategyKey::lock_place));
+        write.arg(strategy.map_or("", |it| it.row().name));
         let reply = self.redis.acked_script(Op::Write, &write, Reply::is_sale).await?;
         reply
             .into_outcome(sales.iter().map(|sale| (sale.quantity, Some(sale.read))))
@@ -256,7 +256,7 @@ impl Stock for RedisStock {
         generation: &Generation,
         token: u64,
     ) -> Result<bool, BackendError> {
-        self.register_fencing_token(strategy.row().lock_place(), product, generation, token).await
+        self.register_fencing_token(strategy.lock_place(), product, generation, token).await
     }
 
     async fn attribute_oversell_under(

@@ -55,6 +55,8 @@ pub struct StrategyReply {
     summary: &'static str,
     /// The kind of data store in which the strategy keeps the stock.
     store: Store,
+    /// The server that grants the strategy's leases; null if no server does.
+    lock_service: Option<&'static str>,
     /// The strategy's guarantee. The test suite verifies it, unless the strategy is your own.
     expected: String,
     /// Whether the strategy is currently available.
@@ -97,6 +99,7 @@ pub async fn strategies(State(app): State<Arc<App>>, headers: HeaderMap) -> Resp
             name: row.name,
             summary: row.summary,
             store: row.store,
+            lock_service: strategy.lock_service(),
             expected: row.expected.to_string(),
             available: reason.is_none(),
             reason,

@@ -200,6 +200,9 @@ fn entry(strategy: StrategyKey, unavailable: Option<&str>, requires_token: bool)
                             }
                         }
                     }
+                    @if let Some(name) = strategy.lock_service() {
+                        dt { "Lock service" } dd { code { (name) } }
+                    }
                     dt { "Data store" } dd { code { (row.store.name()) } }
                     @if let Some(reason) = unavailable {
                         dt { "Not available" } dd.away { (ui::flags(reason)) }
