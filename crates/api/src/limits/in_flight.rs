@@ -4,7 +4,7 @@
 use std::{
     collections::{BTreeMap, BTreeSet},
     mem,
-    net::{IpAddr, Ipv6Addr},
+    net::IpAddr,
     sync::Arc,
 };
 
@@ -16,27 +16,23 @@ use tokio::{
     time::{Duration, Instant},
 };
 
+use super::client_quota::{Budget, network};
 use crate::middleware::metrics::Shed;
 
-/// One client must leave `1 / OTHERS` of the capacity to other clients.
-pub(crate) const RESERVE_DIVISOR: usize = 8;
 /// The grace period after a client disconnects, before its purchase may be evicted.
 const EVICT_AFTER: Duration = Duration::from_secs(1);
 
 pub struct InFlightLimiter {
-    max: usize,
     /// Load shedding counters, including evictions.
     shed: EnumMap<Shed, Counter>,
     permits: Mutex<Permits>,
 }
 
-#[derive(Default)]
 struct Permits {
     next: u64,
     /// A tree, because a hash map would keep the memory of a spike.
     by_id: BTreeMap<u64, Entry>,
-    /// There are usually few clients, so a tree is faster than a hash map.
-    by_client: BTreeMap<Option<IpAddr>, usize>,
+    budget: Budget,
     /// Permits whose client has disconnected: the time of the disconnect, and the permit's id.
     disconnected: BTreeSet<(Instant, u64)>,
 }
@@ -51,7 +47,9 @@ struct Entry {
 impl InFlightLimiter {
     /// Creates a limiter with `max` permits. Aborted purchases are counted in `shed`.
     pub fn new(max: usize, shed: EnumMap<Shed, Counter>) -> Arc<Self> {
-        Arc::new(Self { max, shed, permits: Mutex::default() })
+        let (by_id, disconnected) = Default::default();
+        let permits = Permits { next: 0, by_id, budget: Budget::new(max), disconnected };
+        Arc::new(Self { shed, permits: Mutex::new(permits) })
     }
 
     /// Acquires a permit for this client. At the limit, aborts the purchase whose client
@@ -60,9 +58,8 @@ impl InFlightLimiter {
     pub fn take(self: &Arc<Self>, address: Option<IpAddr>) -> Option<InFlightPermit> {
         let client = address.map(network);
         let mut permits = self.permits.lock();
-        let client_permits = permits.by_client.get(&client).copied().unwrap_or_default();
-        let is_at_quota = client_permits >= self.max - self.max / RESERVE_DIVISOR;
-        if is_at_quota || permits.by_id.len() >= self.max {
+        while !permits.budget.take(client, 1) {
+            let is_at_quota = permits.budget.exceeds_quota(client, 1);
             let is_evictable = |(since, id): &&(Instant, u64)| {
                 since.elapsed() >= EVICT_AFTER
                     && (!is_at_quota || permits.by_id.get(id).is_some_and(|it| it.client == client))
@@ -75,7 +72,6 @@ impl InFlightLimiter {
         }
         let id = permits.next;
         permits.next += 1;
-        *permits.by_client.entry(client).or_default() += 1;
         permits.by_id.insert(id, Entry { client, disconnected: None, purchase: None });
         Some(InFlightPermit { id, limiter: Arc::clone(self) })
     }
@@ -98,22 +94,8 @@ impl Permits {
         if let Some(since) = entry.disconnected {
             self.disconnected.remove(&(since, id));
         }
-        if let Some(client_permits) = self.by_client.get_mut(&entry.client) {
-            *client_permits -= 1;
-            if *client_permits == 0 {
-                self.by_client.remove(&entry.client);
-            }
-        }
+        self.budget.free(entry.client, 1);
         Some(entry)
-    }
-}
-
-/// The address by which a client is counted. With IPv6, one client usually has all addresses that
-/// begin with the same 64 bits, so they count as one.
-pub(crate) fn network(address: IpAddr) -> IpAddr {
-    match address.to_canonical() {
-        IpAddr::V6(address) => Ipv6Addr::from_bits(address.to_bits() >> 64 << 64).into(),
-        address @ IpAddr::V4(_) => address,
     }
 }
 
@@ -192,7 +174,6 @@ mod tests {
         assert_eq!((first.len(), second.len()), (14, 2));
         drop(first);
         assert!(limiter.take(at(2)).is_some());
-        assert_eq!(limiter.permits.lock().by_client.len(), 1, "who has none is forgotten");
     }
 
     #[tokio::test(start_paused = true)]
@@ -232,13 +213,5 @@ mod tests {
             limiter.permits.lock().by_id.contains_key(&other.id),
             "it was left first, and stays"
         );
-    }
-
-    #[test]
-    fn neighbours_in_ipv6_are_one_client() {
-        let of = |address: &str| network(address.parse().unwrap());
-        assert_eq!(of("2001:db8::1"), of("2001:db8::ffff:1"));
-        assert_ne!(of("2001:db8::1"), of("2001:db8:0:1::1"));
-        assert_eq!(of("::ffff:10.0.0.1"), of("10.0.0.1"));
     }
 }
