@@ -7,7 +7,8 @@
 
 use std::{convert::Infallible, future::pending};
 
-use futures_util::{FutureExt, future::try_join};
+use futures_lite::future::or;
+use futures_util::FutureExt;
 use tokio::time::{self, Duration, Instant, error::Elapsed};
 
 use crate::duration::TIME_MAX;
@@ -25,11 +26,9 @@ pub(super) fn backend_timeout<F: Future>(
     limit: Duration,
     future: F,
 ) -> impl Future<Output = Result<F::Output, Elapsed>> {
-    // `try_join` ends at the first `Err`, and polls in order. Unlike an async function, it stores
-    // `future` only once, which matters for the large futures that open connections.
-    let completed = future.map(|output| Err::<Infallible, _>(Ok(output)));
-    let expired = expiry(limit).map(|elapsed| Err::<Infallible, _>(Err(elapsed)));
-    try_join(completed, expired).map(|Err(result)| result)
+    // Unlike an async function, `or` stores `future` only once, which matters for the large futures
+    // that open connections. It polls in order.
+    or(future.map(Ok), expiry(limit).map(Err))
 }
 
 async fn expiry(limit: Duration) -> Elapsed {

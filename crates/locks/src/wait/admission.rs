@@ -43,7 +43,7 @@ impl Admission {
     }
 
     /// Waits for a permit to lock these names on one connection. `None`: the deadline has passed,
-    /// or the caller is `cancel_token`.
+    /// or `cancel_token` was cancelled.
     ///
     /// # Cancellation
     /// Dropping the future leaves the queue.

@@ -16,7 +16,6 @@ mod lag;
 
 use std::{
     cell::Cell,
-    convert::Infallible,
     future::poll_fn,
     sync::{
         Arc,
@@ -25,7 +24,7 @@ use std::{
     task::Poll,
 };
 
-use futures_util::{FutureExt, future::try_join};
+use futures_lite::future::or;
 use metrics::Histogram;
 use tokio::{
     sync::Semaphore,
@@ -134,11 +133,10 @@ impl Ticket {
     pub fn scope<F: Future>(self, future: F) -> impl Future<Output = F::Output> {
         let step = poll_fn(|_| {
             TICKET.with(Self::add_lag);
-            Poll::<Result<Infallible, F::Output>>::Pending
+            Poll::Pending
         });
-        // `try_join` polls both in order. Unlike an async function, it stores `future` only once.
-        TICKET
-            .scope(self, try_join(step, future.map(Err::<Infallible, _>)).map(|Err(output)| output))
+        // Unlike an async function, `or` stores `future` only once. It polls in order.
+        TICKET.scope(self, or(step, future))
     }
 
     /// Adds the lag of a step that has just ended, which cannot exceed the duration of the step.

@@ -143,7 +143,7 @@ fn has_lost_server(error: &sqlx::Error, code: &str) -> bool {
     db_error.is_some_and(|db_error| code.starts_with("08") || is_fatal(db_error))
 }
 
-/// What to do when the server has no room. `error_message` are its own.
+/// The server's message that it has no room, with the fix.
 fn out_of_space(error_message: impl std::fmt::Display) -> Arc<str> {
     format!("{error_message}: free disk space or memory. Locklab recovers automatically").into()
 }
