@@ -69,36 +69,38 @@ impl<S: AsyncWrite + Unpin> AsyncWrite for CoalescingStream<S> {
 
 #[cfg(test)]
 mod tests {
-    use tokio::io::{AsyncReadExt, AsyncWriteExt};
+    use tokio::{io, sync::mpsc, task};
 
     use super::*;
 
-    /// Ten tasks send a command each over one writer, as purchases do over the shared connection.
-    #[tokio::test]
-    async fn commands_of_many_tasks_are_coalesced() {
-        let (ours, mut theirs) = tokio::io::duplex(1_024);
-        let (sender, mut commands) = tokio::sync::mpsc::unbounded_channel::<u8>();
-        tokio::spawn(async move {
-            let mut stream = CoalescingStream::new(ours);
-            while let Some(first) = commands.recv().await {
-                // What a codec does: it encodes all that has arrived whenever it is polled.
-                let mut buffer = vec![first];
-                std::future::poll_fn(|cx| {
-                    while let Poll::Ready(Some(next)) = commands.poll_recv(cx) {
-                        buffer.push(next);
-                    }
-                    Pin::new(&mut stream).poll_write(cx, &buffer)
-                })
-                .await
-                .unwrap();
-                stream.flush().await.unwrap();
-            }
+    /// Ten tasks send a command each, as purchases do over the shared connection. Returns how many
+    /// of them leave in the first write.
+    async fn first_write(mut stream: impl AsyncWrite + Unpin + Send + 'static) -> usize {
+        let (sender, mut commands) = mpsc::unbounded_channel::<u8>();
+        let writer = tokio::spawn(async move {
+            let mut buffer = vec![commands.recv().await.unwrap()];
+            // What a codec does: it encodes all that has arrived whenever it is polled.
+            std::future::poll_fn(|cx| {
+                while let Poll::Ready(Some(next)) = commands.poll_recv(cx) {
+                    buffer.push(next);
+                }
+                Pin::new(&mut stream).poll_write(cx, &buffer)
+            })
+            .await
         });
+        task::yield_now().await;
         for number in 0..10 {
             let sender = sender.clone();
             tokio::spawn(async move { sender.send(number) });
         }
-        let mut read = [0; 64];
-        assert_eq!(theirs.read(&mut read).await.unwrap(), 10);
+        writer.await.unwrap().unwrap()
+    }
+
+    /// Only a worker of the multi-thread runtime runs a woken task next.
+    #[tokio::test(flavor = "multi_thread", worker_threads = 1)]
+    async fn commands_of_many_tasks_are_coalesced() {
+        let plain = tokio::spawn(first_write(io::sink())).await.unwrap();
+        let coalesced = tokio::spawn(first_write(CoalescingStream::new(io::sink()))).await.unwrap();
+        assert_eq!((plain, coalesced), (1, 10));
     }
 }
