@@ -133,6 +133,7 @@ async fn buyer_processes_inherit_the_configuration() {
         buyers.len() == 2
     })
     .await;
+    let line = Cli::command_line();
     for buyer in &buyers {
         let arguments = words(buyer, "cmdline");
         let variables = words(buyer, "environ");
@@ -142,8 +143,9 @@ async fn buyer_processes_inherit_the_configuration() {
             |it: &String| it.starts_with("REDIS_URL=redis://127.0.0.1:") && !it.ends_with(&url);
         assert!(variables.iter().any(relayed), "{variables:?}");
         for (flag, value) in inherited.into_iter().filter(|(flag, _)| *flag != "redis-url") {
-            let is_inherited = variables.iter().any(|it| it.ends_with(&format!("={value}")));
-            assert!(is_inherited, "--{flag}={value}: {variables:?}");
+            let argument = line.get_arguments().find(|it| it.get_long() == Some(flag)).unwrap();
+            let variable = format!("{}={value}", argument.get_env().unwrap().display());
+            assert!(variables.contains(&variable), "{variable}: {variables:?}");
         }
     }
     parent.kill().unwrap();
