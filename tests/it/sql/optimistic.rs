@@ -219,6 +219,16 @@ async fn pool_usage_appears_in_metrics() {
     .await;
 }
 
+/// The wait timeout is for other purchases, and a handshake is none.
+#[tokio::test]
+async fn empty_pool_is_not_exhausted() {
+    let postgres = Postgres::shared().await;
+    let client = client(&postgres.url, 1, Duration::from_secs(60)).await;
+    let _session = client.session_unless_exhausted(Instant::now()).await.unwrap();
+    let second = client.session_unless_exhausted(Instant::now()).await;
+    assert!(second.is_err_and(|error| error.is_no_capacity()));
+}
+
 /// A buyer waits first for a connection and then for the row, and not for each of them as long as
 /// it would have waited for both.
 #[tokio::test]

@@ -20,7 +20,7 @@ mod session_settings;
 mod single_writer;
 mod supervisor;
 
-use std::sync::Arc;
+use std::{pin::pin, sync::Arc};
 
 use futures_util::future::BoxFuture;
 use parking_lot::Mutex;
@@ -114,6 +114,15 @@ pub struct SqlClient {
     settings: Arc<Settings>,
     health: Health,
     client_state: Arc<ClientState>,
+}
+
+/// How a caller waits for a connection.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Checkout {
+    Strict,
+    AwaitsHandshake,
+    /// Opens an extra connection if the pool is exhausted.
+    Urgent,
 }
 
 /// How many sessions are in use, and since when there have been so many.
@@ -226,23 +235,43 @@ impl SqlClient {
         self: &Arc<Self>,
         until: Instant,
     ) -> BoxFuture<'_, Result<Session, BackendError>> {
-        Box::pin(self.check_out(until, false))
+        Box::pin(self.check_out(until, Checkout::Strict))
+    }
+
+    /// Like [`Self::session`], but `until` limits only the wait for other callers. If the pool has
+    /// room, the handshake may take the client's timeout. Internal to Locklab.
+    #[doc(hidden)]
+    pub fn session_unless_exhausted(
+        self: &Arc<Self>,
+        until: Instant,
+    ) -> BoxFuture<'_, Result<Session, BackendError>> {
+        Box::pin(self.check_out(until, Checkout::AwaitsHandshake))
     }
 
     async fn check_out(
         self: &Arc<Self>,
         until: Instant,
-        is_urgent: bool,
+        kind: Checkout,
     ) -> Result<Session, BackendError> {
+        let is_urgent = kind == Checkout::Urgent;
         let client_state = &self.client_state;
         client_state.check_circuit()?;
         if !self.health.is_up() {
             return Err(client_state.not_sent(&*client_state.reason()));
         }
         let started = Instant::now();
+        let check_out = async {
+            let mut check_out = pin!(self.pool.check_out(is_urgent));
+            match backend_timeout(until.saturating_duration_since(started), &mut check_out).await {
+                Err(_) if kind == Checkout::AwaitsHandshake && self.pool.has_room_for_waiters() => {
+                    backend_timeout(self.timeout.saturating_sub(started.elapsed()), check_out).await
+                }
+                checked_out => checked_out,
+            }
+        };
         let checked_out = tokio::select! {
             biased;
-            checked_out = backend_timeout(until.saturating_duration_since(started), self.pool.check_out(is_urgent)) => {
+            checked_out = check_out => {
                 if let Ok(Err(sqlx::Error::Io(error))) = &checked_out {
                     file_limit::record(error);
                 }
@@ -308,7 +337,7 @@ impl SqlClient {
     /// # Errors
     /// Those of [`Self::session`].
     pub fn admin_session(self: &Arc<Self>) -> BoxFuture<'_, Result<Session, BackendError>> {
-        Box::pin(self.check_out(Instant::now() + self.timeout, true))
+        Box::pin(self.check_out(Instant::now() + self.timeout, Checkout::Urgent))
     }
 
     /// Whether the pool could have made another connection for the whole timeout, and has not. Then

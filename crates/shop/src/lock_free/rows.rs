@@ -194,7 +194,7 @@ impl Rows {
     ) -> Result<(Option<Transaction>, Vec<Option<ProductRow>>), BackendError> {
         let mut rows = Vec::with_capacity(order.items.len());
         if self.reading == ReadMode::Plain {
-            let mut session = self.client.session(until).await?;
+            let mut session = self.client.session_unless_exhausted(until).await?;
             for item in &order.items {
                 rows.push(look(&mut session, &item.product).await?);
             }

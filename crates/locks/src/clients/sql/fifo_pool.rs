@@ -447,6 +447,14 @@ impl<C: Connector> FifoPool<C> {
         select_ok(either).await.map(|(connection, _)| connection)
     }
 
+    /// Whether every waiter can get a new connection, so that none waits for another caller.
+    pub(super) fn has_room_for_waiters(&self) -> bool {
+        let state = self.main.state.lock();
+        let room = self.main.size - state.slots + state.connecting;
+        let mut waiters = state.waiters.iter().filter(|waiter| !waiter.sender.is_closed());
+        state.failures == 0 && waiters.nth(room).is_none()
+    }
+
     /// The numbers of connections that are in use, and idle.
     pub(super) fn usage(&self) -> (usize, usize) {
         let state = self.main.state.lock();

@@ -126,7 +126,8 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
                 let Some(permit) = self.admission.admit(names, until, cancel_token).await else {
                     return Ok(None);
                 };
-                let session = cancel_token.run_until_cancelled(self.client.session(until)).await;
+                let session = self.client.session_unless_exhausted(until);
+                let session = cancel_token.run_until_cancelled(session).await;
                 let Some(session) = session else { return Ok(None) };
                 (Some(permit), session?)
             }

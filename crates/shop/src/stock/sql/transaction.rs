@@ -153,7 +153,7 @@ impl Transaction {
         client: &Arc<SqlClient>,
         until: Instant,
     ) -> Result<Self, BackendError> {
-        let session = client.session(until).await?;
+        let session = client.session_unless_exhausted(until).await?;
         let wait = until.saturating_duration_since(Instant::now());
         Ok(Self { until: Some(until), ..Self::deferred(session, wait) })
     }
