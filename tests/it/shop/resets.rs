@@ -79,7 +79,8 @@ async fn waiter_across_a_reset_acquires_again() {
             for product in ["a", "p"] {
                 server.reset_for(lock, product, 5).await;
             }
-            let () = backends.redis.send(&["SET", "lock:p", "a stranger"]).await;
+            let name = if matches!(lock, "safe" | "fenced") { "p" } else { "postgres/p" };
+            let () = backends.redis.send(&["SET", &format!("lock:{name}"), "a stranger"]).await;
             let attempts = server.attempts(lock).await;
             let releases = || server.lock_total(lock, "releases", "released");
             let earlier_releases = releases().await;
@@ -97,7 +98,7 @@ async fn waiter_across_a_reset_acquires_again() {
                 let sql = "UPDATE locklab_products SET generation = 'new' WHERE product = 'p'";
                 backends.postgres.run(sql).await;
                 let () = backends.redis.send(&["HSET", "ledger:p", "generation", "new"]).await;
-                backends.redis.release("p").await;
+                backends.redis.release(name).await;
             };
             let (reply, ()) = tokio::join!(purchase, reset);
             assert_eq!(reply.outcome(), "sold", "{lock}: {}", reply.text);

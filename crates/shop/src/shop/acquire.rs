@@ -44,10 +44,11 @@ struct FifoWait {
 }
 
 impl LockedPurchase<'_> {
-    /// Acquires the lock of every item, in turn, by `deadline`. If one lock is
+    /// Acquires the lock of every item, in turn, within the order's wait timeout. If one lock is
     /// not acquired, all are released, and the result is `None`.
-    pub async fn acquire_all(&mut self, deadline: Instant) -> Option<Vec<ItemLock>> {
+    pub async fn acquire_all(&mut self) -> Option<Vec<ItemLock>> {
         let Order { items, patience: retry_options, ttl, .. } = &*self.order.base;
+        let deadline = Instant::now() + retry_options.wait.saturating_sub(self.receipt.wait);
         let mut rng = retry_options.rng();
         loop {
             let mut held = Vec::with_capacity(items.len());

@@ -90,11 +90,10 @@ impl<'a> LockRequest<'a> {
             }
         }
         // Read before the lease is requested: see `Generation`.
-        let reused = self.last_attempt.lock().generation.take();
-        let is_generation_reused = reused.is_some();
-        let generation = match reused {
-            Some(generation) => generation,
-            None => open_generation(self.product, stock.generation(self.product).await)?,
+        let (generation, is_generation_reused) = if let Some(reused) = self.reused_generation() {
+            (reused, true)
+        } else {
+            (open_generation(self.product, stock.generation(self.product).await)?, false)
         };
         let requested_at = Instant::now();
         let scoped = lock_scope::scoped(manager, strategy, generation.lineage());
@@ -138,6 +137,10 @@ impl<'a> LockRequest<'a> {
             is_generation_reused,
             ..NewLease::new(lease, generation, requested_at)
         }))
+    }
+
+    fn reused_generation(&self) -> Option<Generation> {
+        self.last_attempt.lock().generation.take()
     }
 
     /// Counts an attempt, unless it was never sent, and returns its lease.

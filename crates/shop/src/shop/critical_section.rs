@@ -42,11 +42,12 @@ impl<'a> LockedPurchase<'a> {
     /// Dropping the future gives leases that may be held to the release task, which ends them. A
     /// write that has been sent is not recalled.
     pub async fn sell(&mut self) {
-        while let Some(mut locks) = self.lock().await {
-            let result = self.critical_section(&mut locks.held).await;
-            // Only the read fails this way. A write that is rejected settles the receipt itself.
-            let was_reset_during_wait = matches!(result, Err(Failure::Reset));
-            if let Err(failure) = result {
+        loop {
+            let Some(mut locks) = self.lock().await else { return };
+            let mut was_reset_during_wait = false;
+            if let Err(failure) = self.critical_section(&mut locks.held).await {
+                // Only the read fails this way. A write that is rejected settles the receipt itself.
+                was_reset_during_wait = matches!(failure, Failure::Reset);
                 self.receipt.fail(failure);
             }
             self.unlock(&mut locks).await;
@@ -68,8 +69,7 @@ impl<'a> LockedPurchase<'a> {
     /// Acquires the lock of every item. If that fails, the receipt says why.
     pub async fn lock(&mut self) -> Option<Locks> {
         let started = Instant::now();
-        let wait = self.order.patience.wait.saturating_sub(self.receipt.wait);
-        let acquired = self.acquire_all(started + wait).await;
+        let acquired = self.acquire_all().await;
         self.end_wait(started, acquired)
     }
 
