@@ -62,6 +62,24 @@ async fn new_purchase_waits_for_a_reconnect() {
     server.post_while(BUY, reconnect).await.assert_outcome("sold");
 }
 
+/// The connection breaks while the request that creates the node, or one that follows, is on it.
+#[tokio::test]
+async fn purchase_survives_a_lost_request() {
+    let backends = Backends::with_zookeeper().await;
+    let (proxy, server) = behind_proxy(&backends, &[]).await;
+    server.reset("p", 9).await;
+    server.wait_for_sale(BUY).await;
+    for passed in 0..2 {
+        proxy.hold_after(passed, "/locklab/p");
+        let cut = async {
+            proxy.held().await;
+            proxy.cut();
+        };
+        server.post_while(BUY, cut).await.assert_outcome("sold");
+        assert_eq!(backends.zookeeper.nodes("p").await, [""; 0], "{passed} requests passed");
+    }
+}
+
 /// A node as Curator makes it, whose transaction is the fencing token: it grows although the number
 /// in its name begins anew, since ZooKeeper deletes a parent that is empty.
 #[tokio::test]

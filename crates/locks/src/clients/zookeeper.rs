@@ -120,16 +120,20 @@ impl ZooKeeperClient {
         session.ok_or_else(|| self.client_state.not_sent(&*self.client_state.reason()))
     }
 
-    /// Like [`Self::session`], but waits for a session that is moving to another server. Once an
-    /// outage has lasted for the timeout of a command, this fails at once.
+    /// Like [`Self::session`], but waits for a session that is moving to another server.
     pub(crate) async fn connected_session(&self) -> Result<Client, BackendError> {
+        self.recovered().await;
+        self.session()
+    }
+
+    /// Waits until the shared session answers again, and the circuit is closed. Once an outage has
+    /// lasted for the timeout of a command, this returns at once.
+    async fn recovered(&self) {
         let lost_at = *self.lost_at.lock();
-        if let Some(left) =
-            lost_at.and_then(|at| self.connector.options.timeout.checked_sub(at.elapsed()))
-        {
+        let left = lost_at.and_then(|at| self.connector.options.timeout.checked_sub(at.elapsed()));
+        if let Some(left) = left {
             backend_timeout(left, self.session.clone().wait_for(Option::is_some)).await.ok();
         }
-        self.session()
     }
 
     /// Opens a dedicated session that is never closed. Once dropped, it expires after the session
@@ -159,6 +163,7 @@ impl ZooKeeperClient {
         session: &Client,
         send: impl AsyncFnOnce(&Client) -> Result<T, Error>,
     ) -> Result<Option<T>, BackendError> {
+        self.recovered().await;
         self.client_state.check_circuit()?;
         // The session may have lost its server, and be about to find another.
         self.reconnected(session).await;
@@ -169,6 +174,25 @@ impl ZooKeeperClient {
         self.client_state
             .observe(op, self.connector.options.timeout, reply, |error| self.classify(error))
             .await
+    }
+
+    /// Like [`Self::command_or_not_found`], for a command that is safe to repeat. If the connection
+    /// is lost before the reply, it is sent again to the session's next server.
+    pub(crate) async fn idempotent_command<T>(
+        &self,
+        op: Op,
+        session: &Client,
+        send: impl AsyncFnOnce(&Client) -> Result<T, Error> + Copy,
+    ) -> Result<Option<T>, BackendError> {
+        let send_twice = async move |session: &Client| {
+            match send(session).await {
+                Err(Error::ConnectionLoss | Error::Custom(_)) => {}
+                reply => return reply,
+            }
+            self.reconnected(session).await;
+            send(session).await
+        };
+        self.command_or_not_found(op, session, send_twice).await
     }
 
     /// Decides whether a command that failed may have been executed.

@@ -140,7 +140,7 @@ impl ZooKeeperLock {
     ) -> Result<Option<i64>, BackendError> {
         let path = format!("{}/{node}", parent(name));
         let stat = async |session: &Client| none_if_no_auth(session.check_stat(&path).await);
-        Ok(match self.zookeeper.command_or_not_found(op, session, stat).await? {
+        Ok(match self.zookeeper.idempotent_command(op, session, stat).await? {
             // An unreadable node may be the holder's, so it goes first.
             Some(None) => Some(i64::MIN),
             stat => stat.flatten().flatten().map(|stat| stat.czxid),
@@ -156,7 +156,7 @@ impl ZooKeeperLock {
     ) -> Result<Vec<String>, BackendError> {
         let path = parent(name);
         let list = async |session: &Client| none_if_no_auth(session.list_children(&path).await);
-        let listed = self.zookeeper.command_or_not_found(op, session, list).await?;
+        let listed = self.zookeeper.idempotent_command(op, session, list).await?;
         Ok(ours(listed, name)?.unwrap_or_default())
     }
 
@@ -175,7 +175,7 @@ impl ZooKeeperLock {
             synced.await?;
             none_if_no_auth(listed.await)
         };
-        let listed = self.zookeeper.command_or_not_found(op, session, list).await?;
+        let listed = self.zookeeper.idempotent_command(op, session, list).await?;
         Ok(ours(listed, name)?.unwrap_or_default())
     }
 
@@ -210,8 +210,14 @@ impl ZooKeeperLock {
                 Err(error) if error.is_unknown() => {
                     // The node may exist.
                     self.zookeeper.reconnected(session).await;
-                    let found = self.find(Op::Acquire, session, claim).await;
-                    return found.ok().flatten().ok_or(error);
+                    match self.find(Op::Acquire, session, claim).await {
+                        Ok(Some(found)) => return Ok(found),
+                        // The lookup has synced, and a session's requests are ordered. So the lost
+                        // one can no longer create a node.
+                        Ok(None) if tries < CREATES_MAX => tries += 1,
+                        _ => return Err(error),
+                    }
+                    continue;
                 }
                 Err(error) => return Err(error),
             }
@@ -219,7 +225,7 @@ impl ZooKeeperLock {
                 let options = CreateMode::Container.with_acls(self.zookeeper.acls());
                 session.mkdir(&parent, &options).await
             };
-            if self.zookeeper.command_or_not_found(Op::Enqueue, session, make).await?.is_none() {
+            if self.zookeeper.idempotent_command(Op::Enqueue, session, make).await?.is_none() {
                 // The supervisor makes it again.
                 let cause = "the root node of all locks was deleted".into();
                 return Err(BackendError::Unavailable { backend: "zookeeper", cause });
@@ -247,7 +253,7 @@ impl ZooKeeperLock {
             synced.await?;
             stat.await
         };
-        let stat = self.zookeeper.command_or_not_found(op, session, read_stat).await?.flatten();
+        let stat = self.zookeeper.idempotent_command(op, session, read_stat).await?.flatten();
         Ok(stat.map(|stat| (name, stat)))
     }
 
