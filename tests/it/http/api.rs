@@ -227,6 +227,7 @@ async fn status_endpoints_describe_the_server() {
         "summary": "The request acquires a Redis lock with SET NX PX. To release the lock, the \
             request deletes the key only if it is still the owner.",
         "store": "redis",
+        "lock_service": "redis",
         "expected": "exact while work < ttl", "available": true, "reason": null,
         "sells_carts": true,
         "extends_leases": false,
