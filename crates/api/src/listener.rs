@@ -38,7 +38,6 @@ use hyper_util::rt::TokioIo;
 use nix::sys::resource::{Resource, getrlimit, setrlimit};
 use tokio::{
     net::{TcpListener, TcpStream},
-    task,
     time::{self, Duration, Instant},
 };
 use tokio_io_timeout::TimeoutStream;
@@ -55,9 +54,6 @@ const CONNECTIONS_MAX: usize = 10_000;
 /// The listen backlog, which the operating system may reduce. A client that finds it full waits for
 /// a second or more before it connects again.
 pub const BACKLOG: u32 = CONNECTIONS_MAX as u32;
-/// How many connections are accepted before other tasks run. Otherwise, a burst of them would fill
-/// the run queue ahead of lock holders.
-const ACCEPT_BATCH: usize = 16;
 /// The most extra connections above the limit, for health checks and rejections.
 const OVERFLOW_CONNECTIONS_MAX: usize = 256;
 /// The timeout for the headers of its first request.
@@ -90,10 +86,7 @@ pub async fn serve(
 ) -> (bool, Instant) {
     let connections = Arc::new(Connections::new(stop.clone()));
     let mut accept_errors = LogThrottle::default();
-    for number in 1_usize.. {
-        if number.is_multiple_of(ACCEPT_BATCH) {
-            task::yield_now().await;
-        }
+    loop {
         let accept = async {
             connections.table.wait_for_room().await;
             listener.accept().await
