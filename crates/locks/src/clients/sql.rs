@@ -269,19 +269,26 @@ impl SqlClient {
                 checked_out => checked_out,
             }
         };
+        let mut may_lack_files = false;
         let checked_out = tokio::select! {
             biased;
             checked_out = check_out => {
-                if let Ok(Err(sqlx::Error::Io(error))) = &checked_out {
-                    file_limit::record(error);
-                }
+                may_lack_files = match &checked_out {
+                    Ok(Err(sqlx::Error::Io(error))) => {
+                        file_limit::record(error);
+                        true
+                    }
+                    Ok(_) => false,
+                    // A full pool opens no connection.
+                    Err(_) => !self.is_exhausted(),
+                };
                 checked_out.map(|link| link.map_err(Cause::from))
             }
             () = self.health.until(false) => Ok(Err((&*client_state.reason()).into())),
         };
         client_state.metrics.pool_wait.record(started.elapsed());
         self.pool.count(&client_state.metrics);
-        if !matches!(checked_out, Ok(Ok(_)))
+        if may_lack_files
             && self.health.is_up()
             && let Some(error) = file_limit::error(self.name())
         {
