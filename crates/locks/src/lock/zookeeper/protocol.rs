@@ -189,7 +189,7 @@ impl ZooKeeperLock {
         let parent = parent(&claim.name);
         let prefix = prefix(&claim.token);
         let path = format!("{parent}/{prefix}");
-        let mut tries = 1;
+        let (mut tries, mut resends) = (1, 0);
         loop {
             let create = async |session: &Client| {
                 let options = CreateMode::EphemeralSequential.with_acls(self.zookeeper.acls());
@@ -214,7 +214,7 @@ impl ZooKeeperLock {
                         Ok(Some(found)) => return Ok(found),
                         // The lookup has synced, and a session's requests are ordered. So the lost
                         // one can no longer create a node.
-                        Ok(None) if tries < CREATES_MAX => tries += 1,
+                        Ok(None) if resends < CREATES_MAX => resends += 1,
                         _ => return Err(error),
                     }
                     continue;
