@@ -158,9 +158,10 @@ impl Queue {
                 // Before the deadline, only the consumer says "busy": the work would end too late.
                 let lacks_time =
                     receipt.wait < order.patience.wait || order.delay >= order.patience.wait;
-                let is_contended = observer.is_some_and(WaitObserver::is_contended);
+                let may_be_contended = observer.is_none_or(WaitObserver::is_contended);
                 let is_waiting = !order.patience.gone.is_cancelled();
-                if receipt.outcome == Outcome::Busy && lacks_time && is_waiting && !is_contended {
+                if receipt.outcome == Outcome::Busy && lacks_time && is_waiting && !may_be_contended
+                {
                     receipt.fail(failed_at(Step::Enqueue)(work_exceeds_wait()));
                 }
             }
