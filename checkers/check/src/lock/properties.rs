@@ -285,8 +285,9 @@ impl<'a> Record<'a> {
         };
         // A timer may send it while the holder works, in a run that ends before the holder's write.
         let early_release = |section: &Section<'a>| {
-            let during_work = section.worker.steps_in(Phase::Work).filter(|it| it.finished() < at);
-            let last = during_work.filter(|it| it.effect(&self.profile.keys).is_some()).last();
+            let mut during_work =
+                section.worker.steps_in(Phase::Work).filter(|it| it.finished() < at);
+            let last = during_work.rfind(|it| it.effect(&self.profile.keys).is_some());
             section.early_release.or(last.filter(|step| step.ends(&self.profile.keys)))
         };
         if let Some((section, step)) = group.iter().find_map(|it| Some((it, early_release(it)?))) {
