@@ -181,7 +181,7 @@ async fn a_lock_can_do_only_what_it_implements() {
     for strategy in list(&server.get("/strategies").await.json, "added") {
         let name = strategy["name"].as_str().unwrap();
         let is_offered = list(strategy, "mistakes").contains(&"get-then-set".into());
-        assert_eq!(is_offered, !["opaque", "no-ledger"].contains(&name), "{name}");
+        assert_eq!(is_offered, !["opaque", "no-ledger", "no-server"].contains(&name), "{name}");
     }
     server.post("/purchase?lock=opaque&mistake=get-then-set").await.with_status(400);
 
