@@ -13,13 +13,18 @@ use crate::support::{
 
 /// Valid values of a list or numeric flag, in two untidy forms. `None` for other flags.
 fn untidy(flag: &Arg) -> Option<[String; 2]> {
+    if flag.get_value_delimiter().is_none() {
+        return untidy_number(flag);
+    }
+    let mut names = flag.get_possible_values().into_iter().filter(|it| !it.is_hide_set());
+    let name = names.next().map_or("localhost".to_owned(), |it| it.get_name().to_owned());
+    let [one, other] = untidy_number(flag).unwrap_or([name.clone(), name]);
+    Some([format!(" {one} ,\t{other}\r\n"), format!(",{other},, ,")])
+}
+
+fn untidy_number(flag: &Arg) -> Option<[String; 2]> {
     let has_type = |id: TypeId| flag.get_value_parser().type_id() == id;
     let default = flag.get_default_values().first().map(|it| it.to_str().unwrap());
-    if flag.get_value_delimiter().is_some() {
-        let mut names = flag.get_possible_values().into_iter().filter(|it| !it.is_hide_set());
-        let name = names.next().map_or("localhost".to_owned(), |it| it.get_name().to_owned());
-        return Some([format!(" {name} ,\t{name}\r\n"), format!(",{name},, ,")]);
-    }
     let integers =
         [TypeId::of::<u8>(), TypeId::of::<u16>(), TypeId::of::<u32>(), TypeId::of::<u64>()];
     if integers.into_iter().any(has_type) {
