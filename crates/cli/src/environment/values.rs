@@ -38,11 +38,17 @@ fn flag_with_value<'a>(command: &'a Command, name: &str) -> Option<&'a Arg> {
 
 /// The value in the form that the flag's parser expects. Invalid values are left for it to reject.
 pub(super) fn normalize(flag: &Arg, value: &str) -> String {
+    if flag.get_value_delimiter().is_none() {
+        return normalize_item(flag, value);
+    }
+    items(value).map(|item| normalize_item(flag, item)).collect::<Vec<_>>().join(",")
+}
+
+fn normalize_item(flag: &Arg, value: &str) -> String {
     let is = |id: TypeId| flag.get_value_parser().type_id() == id;
     let integers =
         [TypeId::of::<u8>(), TypeId::of::<u16>(), TypeId::of::<u32>(), TypeId::of::<u64>()];
     match flag.get_id().as_str() {
-        _ if flag.get_value_delimiter().is_some() => list(value),
         // These two are single addresses that contain a list of hosts.
         "zookeeper_hosts" => list(value),
         "redis_url" => redis_hosts(value).unwrap_or_else(|| value.to_owned()),
@@ -56,8 +62,12 @@ pub(super) fn normalize(flag: &Arg, value: &str) -> String {
 }
 
 /// Splits at commas, trims each item, and drops empty items.
+fn items(text: &str) -> impl Iterator<Item = &str> {
+    text.split(',').map(str::trim).filter(|item| !item.is_empty())
+}
+
 fn list(text: &str) -> String {
-    text.split(',').map(str::trim).filter(|item| !item.is_empty()).collect::<Vec<_>>().join(",")
+    items(text).collect::<Vec<_>>().join(",")
 }
 
 /// Normalizes the hosts of a Sentinel or cluster URL, but not its password, which may have commas.
@@ -93,6 +103,7 @@ mod tests {
             ("--admin-token|oversell|--lock=a,", "--admin-token|oversell|--lock=a,"),
             ("oversell|--all|--lock|a, b|--retry=c,", "oversell|--all|--lock|a,b|--retry=c,"),
             ("retry|--lock=a,|--retry=b, c|--embed=,", "retry|--lock=a,|--retry=b,c|--embed="),
+            ("compare|--concurrency=8e0, +2|--work=+1ms", "compare|--concurrency=8,2|--work=1ms"),
             ("--|--stock=+5", "--|--stock=+5"),
             ("--zookeeper-hosts=u:p@a:1, b:2/lab", "--zookeeper-hosts=u:p@a:1,b:2/lab"),
             ("--redis-url=redis://:p,, w@a", "--redis-url=redis://:p,, w@a"),
