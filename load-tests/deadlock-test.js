@@ -72,8 +72,13 @@ function productsOf(product, name) {
 }
 
 export function setup() {
-  if (!requireStrategy(LOCK).sells_carts) {
+  const strategy = requireStrategy(LOCK);
+  if (!strategy.sells_carts) {
     exec.test.abort(`LOCK=${LOCK} sells one product at a time: choose a strategy that supports carts`);
+  }
+  if (!strategy.steps.includes('acquire')) {
+    exec.test.abort(`LOCK=${LOCK} takes no lease, and this test needs one that expires: use LOCK=safe. `
+      + 'For a deadlock of row locks, run `locklab deadlock --lock=postgres-row`');
   }
   const product = uniqueProduct();
   reset(productsOf(product, 'a'), 2, LOCK);

@@ -127,6 +127,8 @@ async fn deadlock_needs_locks_in_order() {
     let server = Server::start(&["--admin-token", "sesame"]);
     let sorted = ["ADMIN_TOKEN=sesame", "PAIRS=2", "TTL=60s"];
     k6(&server.url, "deadlock-test.js", &sorted).await.assert_exit_code(0);
+    let run = k6(&server.url, "deadlock-test.js", &["LOCK=atomic"]).await;
+    run.assert_exit_code(ABORTED).assert_output("LOCK=atomic takes no lease");
 
     let mut response = answer();
     response["wait_ms"] = json!(2000);
