@@ -306,6 +306,23 @@ pub trait Lock: Waitable {
         }
     }
 
+    /// Makes the attempt that `group` and `limit` select. A lock that needs a pooled connection
+    /// calls `on_connected` when it has one. Internal to Locklab.
+    #[doc(hidden)]
+    fn attempt_observed<'a>(
+        &'a self,
+        claim: &'a Claim,
+        group: Option<&'a Group>,
+        limit: Option<WaitLimit<'a>>,
+        _on_connected: &'a (dyn Fn() + Sync),
+    ) -> BoxFuture<'a, Result<Attempt, BackendError>> {
+        match (group, limit) {
+            (Some(group), _) => self.attempt_in(claim, group, limit),
+            (None, Some(limit)) => self.queue(claim, limit),
+            (None, None) => self.attempt(claim),
+        }
+    }
+
     /// Renews the claim's lease, and returns the new deadline, as in [`Grant::deadline`]. `None`:
     /// the claim is no longer the holder. Only called for grants that are renewed.
     ///

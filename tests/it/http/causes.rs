@@ -248,6 +248,35 @@ async fn a_sample_of_causes_is_named() {
     .await;
 }
 
+/// Another process holds two locks, and their first waiters take both connections of the pool.
+#[tokio::test]
+async fn a_pool_full_of_waiters_is_not_blamed_for_their_lock() {
+    let backends = Backends::with_postgres().await;
+    let other = backends.server(&[]);
+    let server = backends.server(&["--postgres-pool-size=2"]);
+    let cell = Cell { backend: Backend::Postgres, cause: Cause::HeldLock, has_relay: false };
+    let waiters = "SELECT count(*) FROM pg_stat_activity \
+                   WHERE wait_event_type = 'Lock' AND datname = current_database()";
+    for &(lock, retry) in cell.purchases() {
+        let query = |product| format!("product={product}&lock={lock}&retry={retry}&ttl=60s");
+        for product in ["p", "q"] {
+            other.reset_for(lock, product, 9).await;
+            other.begin(&format!("/purchase?{}&{}", query(product), hold_at("work")));
+        }
+        other.wait_for_paused(2).await;
+        for product in ["p", "q"] {
+            server.begin(&format!("/purchase?{}&wait=60s", query(product)));
+        }
+        let is_pool_full = async || backends.postgres.fetch::<i64>(waiters).await == 2;
+        until("both wait in the database", is_pool_full).await;
+        for reply in server.race(FEW, &format!("{}&wait=100ms", query("p"))).await {
+            cell.assert_reply(&reply, &query("p"));
+        }
+        other.in_lockstep(0, 0, other.wait_until_idle()).await;
+        server.wait_until_idle().await;
+    }
+}
+
 #[cfg(feature = "slow-tests")]
 mod every_cause {
     use super::{Backend, Cause, FEW, MANY, assert_cells, raise_file_limit};

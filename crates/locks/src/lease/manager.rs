@@ -228,6 +228,19 @@ impl LockManager {
         group: Option<&Group>,
         limit: Option<WaitLimit<'_>>,
     ) -> Result<Acquired, BackendError> {
+        self.attempt_observed(name, options, group, limit, &|| ()).await
+    }
+
+    /// [`Self::attempt_in`], with the callback of [`Lock::attempt_observed`]. Internal to Locklab.
+    #[doc(hidden)]
+    pub async fn attempt_observed(
+        &self,
+        name: &Name,
+        options: &LeaseOptions,
+        group: Option<&Group>,
+        limit: Option<WaitLimit<'_>>,
+        on_connected: &(dyn Fn() + Sync),
+    ) -> Result<Acquired, BackendError> {
         let lock = self.lock();
         let mut pending = Lease::pending(
             Claim {
@@ -244,11 +257,7 @@ impl LockManager {
             pending.discard(false);
             return Err(crash);
         }
-        let attempt = match (group, limit) {
-            (Some(group), _) => lock.attempt_in(&pending.claim, group, limit).await,
-            (None, Some(limit)) => lock.queue(&pending.claim, limit).await,
-            (None, None) => lock.attempt(&pending.claim).await,
-        };
+        let attempt = lock.attempt_observed(&pending.claim, group, limit, on_connected).await;
         match options.faults.reply(Step::Acquire, attempt) {
             Ok(Attempt::Granted(grant)) => {
                 (pending.grant, pending.granted) = (grant, true);

@@ -6,6 +6,7 @@
 use std::sync::Arc;
 
 use async_trait::async_trait;
+use futures_util::future::BoxFuture;
 use tokio::time::{Duration, Instant};
 
 use super::{
@@ -39,6 +40,10 @@ impl Prefixed {
 
     fn claim(&self, claim: &Claim) -> Claim {
         Claim { name: self.name(&claim.name), ..claim.clone() }
+    }
+
+    fn group(&self, group: &Group) -> Group {
+        Group::new(group.names.iter().map(|name| self.name(name)).collect(), group.held.clone())
     }
 }
 
@@ -78,9 +83,21 @@ impl Lock for Prefixed {
         group: &Group,
         limit: Option<WaitLimit<'_>>,
     ) -> Result<Attempt, BackendError> {
-        let names = group.names.iter().map(|name| self.name(name)).collect();
-        let group = Group::new(names, group.held.clone());
-        self.lock.attempt_in(&self.claim(claim), &group, limit).await
+        self.lock.attempt_in(&self.claim(claim), &self.group(group), limit).await
+    }
+
+    fn attempt_observed<'a>(
+        &'a self,
+        claim: &'a Claim,
+        group: Option<&'a Group>,
+        limit: Option<WaitLimit<'a>>,
+        on_connected: &'a (dyn Fn() + Sync),
+    ) -> BoxFuture<'a, Result<Attempt, BackendError>> {
+        Box::pin(async move {
+            let claim = self.claim(claim);
+            let group = group.map(|group| self.group(group));
+            self.lock.attempt_observed(&claim, group.as_ref(), limit, on_connected).await
+        })
     }
 
     async fn renew(&self, claim: &Claim) -> Result<Option<Instant>, BackendError> {

@@ -13,6 +13,7 @@ use std::{
 };
 
 use async_trait::async_trait;
+use futures_util::future::BoxFuture;
 use parking_lot::Mutex;
 use tokio::time::{Duration, Instant};
 use tokio_util::sync::CancellationToken;
@@ -305,7 +306,7 @@ impl<W: SessionLockSql + 'static> Lock for SessionLock<W> {
     }
 
     async fn attempt(&self, claim: &Claim) -> Result<Attempt, BackendError> {
-        self.acquire(claim, None, None).await
+        self.acquire(claim, None, None, &|| ()).await
     }
 
     fn has_queue(&self) -> bool {
@@ -313,7 +314,7 @@ impl<W: SessionLockSql + 'static> Lock for SessionLock<W> {
     }
 
     async fn queue(&self, claim: &Claim, limit: WaitLimit<'_>) -> Result<Attempt, BackendError> {
-        self.acquire(claim, None, Some(limit)).await
+        self.acquire(claim, None, Some(limit), &|| ()).await
     }
 
     fn shares_sessions(&self) -> bool {
@@ -326,7 +327,17 @@ impl<W: SessionLockSql + 'static> Lock for SessionLock<W> {
         group: &Group,
         limit: Option<WaitLimit<'_>>,
     ) -> Result<Attempt, BackendError> {
-        self.acquire(claim, Some(group), limit).await
+        self.acquire(claim, Some(group), limit, &|| ()).await
+    }
+
+    fn attempt_observed<'a>(
+        &'a self,
+        claim: &'a Claim,
+        group: Option<&'a Group>,
+        limit: Option<WaitLimit<'a>>,
+        on_connected: &'a (dyn Fn() + Sync),
+    ) -> BoxFuture<'a, Result<Attempt, BackendError>> {
+        Box::pin(self.acquire(claim, group, limit, on_connected))
     }
 
     async fn renew(&self, claim: &Claim) -> Result<Option<Instant>, BackendError> {

@@ -133,7 +133,7 @@ impl Rows {
         let waiting = observer.map(WaitObserver::wait).unwrap_or_default();
         let read = async {
             let permit = self.admit(order, until, read_mode).await?;
-            Ok((permit, self.read(order, until, read_mode).await?))
+            Ok((permit, self.read(order, until, read_mode, observer).await?))
         };
         let read = read.instrument(span::read());
         let read = order.patience.gone.run_until_cancelled(read).await;
@@ -191,6 +191,7 @@ impl Rows {
         order: &Order,
         until: Instant,
         read_mode: ReadMode,
+        observer: Option<&WaitObserver<'_>>,
     ) -> Result<(Option<Transaction>, Vec<Option<ProductRow>>), BackendError> {
         let mut rows = Vec::with_capacity(order.items.len());
         if self.reading == ReadMode::Plain {
@@ -201,6 +202,9 @@ impl Rows {
             return Ok((None, rows));
         }
         let mut transaction = Transaction::deferred_until(&self.client, until).await?;
+        if let Some(observer) = observer {
+            observer.set_connected();
+        }
         for (index, item) in order.items.iter().enumerate() {
             if index > 0 && read_mode == ReadMode::ForUpdate {
                 // Drops the transaction without a rollback: a crash closes the connection.

@@ -100,10 +100,17 @@ impl<'a> LockRequest<'a> {
         let manager = scoped.as_deref().unwrap_or(manager);
         // An attempt that has a permit must not wait, so it joins the queue in a second pass.
         let mut may_queue = admitted.as_ref().is_none_or(|it| it.permit.is_none());
+        // An attempt that does not queue returns its connection at once.
+        let on_connected = || {
+            if is_self_limited {
+                observer.set_connected();
+            }
+        };
         let acquired = loop {
             let queue_limit = limit.filter(|_| may_queue);
-            let acquired =
-                manager.attempt_in(self.name, &self.options, self.group, queue_limit).await;
+            let acquired = manager
+                .attempt_observed(self.name, &self.options, self.group, queue_limit, &on_connected)
+                .await;
             let permit = admitted.as_mut().and_then(|it| it.permit.take());
             if let (Some(permit), Ok(_)) = (permit, &acquired) {
                 permit.replied();

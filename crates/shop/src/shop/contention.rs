@@ -70,6 +70,8 @@ struct ProductContention {
     in_critical_section: u32,
     /// Holders, from their grant to the end of their release. Only counted if waiters can queue.
     holders: u32,
+    /// Purchases that have got the database connection on which they wait for the lock.
+    connected: u32,
     /// Increases with each grant.
     grants: u32,
     /// When a holder began to release the lock. `None` if there were no waiters then, or the lock
@@ -175,6 +177,20 @@ impl StrategyContention {
             .map_or((0, 0), |counts| (counts.waiting, counts.in_critical_section))
     }
 
+    /// Counts a request as having a database connection, until [`Self::remove_connected`].
+    pub(super) fn add_connected(&self, product: &Product) {
+        self.by_product.lock().entry(product.clone()).or_default().connected += 1;
+    }
+
+    pub(super) fn remove_connected(&self, product: &Product) {
+        self.update(product, |counts| counts.connected -= 1);
+    }
+
+    /// Whether any request of this product has a database connection.
+    pub(super) fn has_connected(&self, product: &Product) -> bool {
+        self.by_product.lock().get(product).is_some_and(|counts| counts.connected > 0)
+    }
+
     /// Changes the counts of one lock, and removes its entry when it has no waiters or holders.
     fn update<T>(
         &self,
@@ -185,7 +201,7 @@ impl StrategyContention {
         let Entry::Occupied(mut entry) = by_product.entry(product.clone()) else { return None };
         let counts = entry.get_mut();
         let result = update(counts);
-        if counts.waiting == 0 && counts.in_critical_section == 0 && counts.holders == 0 {
+        if counts.waiting + counts.in_critical_section + counts.holders + counts.connected == 0 {
             entry.remove();
         }
         Some(result)

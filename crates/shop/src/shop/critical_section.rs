@@ -196,6 +196,7 @@ impl<'a> LockedPurchase<'a> {
         let deadline = Instant::now() + self.remaining_wait();
         StockAccess::begin_transaction(rows, deadline, read_mode, unserialized)
             .await
+            .inspect(|_| self.observer.set_connected())
             .map_err(failed_at(Step::LockRow))
     }
 

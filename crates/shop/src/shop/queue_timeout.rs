@@ -34,17 +34,18 @@ pub(crate) fn is_in_product_queue(error: &BackendError) -> bool {
 }
 
 /// Replaces the error of a timeout by its cause. If it is still that of [`in_product_queue`], the
-/// cause is contention. `has_met_holder`: the purchase has seen that the lock was held.
+/// cause is contention. `has_reached_lock`: the purchase has seen that the lock was held, or a
+/// purchase of its product has a connection to wait on.
 pub(super) async fn diagnose(
     backends: &Backends,
     own_lock: Option<&LockManager>,
     order: &ExtendedOrder<'_>,
-    has_met_holder: bool,
+    has_reached_lock: bool,
     timeout: &mut BackendError,
 ) {
     // The first purchase in the queue waits for the lock only if it has a connection.
     if is_in_product_queue(timeout)
-        && !has_met_holder
+        && !has_reached_lock
         && let Some(pool) = pools(backends, order).find(|pool| pool.is_exhausted())
     {
         *timeout = pool.exhausted_error();

@@ -25,6 +25,7 @@ pub struct WaitObserver<'a> {
     /// The strategy's lock, if that has a backend of its own.
     own_lock: Option<&'a LockManager>,
     is_contended: AtomicBool,
+    is_connected: AtomicBool,
 }
 
 impl<'a> WaitObserver<'a> {
@@ -34,7 +35,14 @@ impl<'a> WaitObserver<'a> {
         backends: &'a Backends,
         own_lock: Option<&'a LockManager>,
     ) -> Self {
-        Self { order, metrics, backends, own_lock, is_contended: AtomicBool::new(false) }
+        Self {
+            order,
+            metrics,
+            backends,
+            own_lock,
+            is_contended: AtomicBool::new(false),
+            is_connected: AtomicBool::new(false),
+        }
     }
 
     /// Whether the purchase has found a lock held, or has waited behind another purchase.
@@ -44,6 +52,15 @@ impl<'a> WaitObserver<'a> {
 
     pub(crate) fn set_contended(&self) {
         self.is_contended.store(true, Ordering::Relaxed);
+    }
+
+    /// Records that the purchase has the database connection on which it waits for its locks. From
+    /// now on, neither it nor the purchases behind it wait for the pool.
+    pub(crate) fn set_connected(&self) {
+        if !self.is_connected.swap(true, Ordering::Relaxed) {
+            let contention = self.metrics.presence.of(self.order.strategy);
+            self.order.items.iter().for_each(|item| contention.add_connected(&item.product));
+        }
     }
 
     /// Counts the purchase as a waiter for each of its products, until the guards are dropped.
@@ -65,9 +82,11 @@ impl<'a> WaitObserver<'a> {
             && (error.is_no_capacity() || is_in_product_queue(error))
         {
             let Self { backends, own_lock, order, .. } = *self;
-            let has_met_holder = self.is_contended();
+            let contention = self.metrics.presence.of(order.strategy);
+            let has_reached_lock = self.is_contended()
+                || order.items.iter().any(|item| contention.has_connected(&item.product));
             // Boxed, so that other purchases need no room for it.
-            Box::pin(queue_timeout::diagnose(backends, own_lock, order, has_met_holder, error))
+            Box::pin(queue_timeout::diagnose(backends, own_lock, order, has_reached_lock, error))
                 .await;
             if is_in_product_queue(error) {
                 self.set_contended();
@@ -124,6 +143,15 @@ impl<'a> WaitObserver<'a> {
         drop(inside);
         for item in &self.order.items {
             self.metrics.presence.of(self.order.strategy).free(&item.product);
+        }
+    }
+}
+
+impl Drop for WaitObserver<'_> {
+    fn drop(&mut self) {
+        if *self.is_connected.get_mut() {
+            let contention = self.metrics.presence.of(self.order.strategy);
+            self.order.items.iter().for_each(|item| contention.remove_connected(&item.product));
         }
     }
 }

@@ -65,6 +65,7 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
         claim: &Claim,
         group: Option<&Group>,
         limit: Option<WaitLimit<'_>>,
+        on_connected: &(dyn Fn() + Sync),
     ) -> Result<Attempt, BackendError> {
         let shared = match group.and_then(|group| group.held.as_ref()) {
             Some(held) => self.pinned(held).ok_or_else(|| self.session_lost_error())?.shared,
@@ -73,6 +74,7 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
                 None => return Ok(Attempt::Busy),
             },
         };
+        on_connected();
         let mut slot = shared.open.lock().await;
         // The session may hold the lock until the database denies it. So it leaves its slot, and
         // the connection is closed if this future is dropped, or if the reply is lost.
