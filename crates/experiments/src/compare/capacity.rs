@@ -119,7 +119,7 @@ pub fn table(axis: Axis, all: &[Series]) -> Table {
             series.retry.unwrap_or(UNKNOWN).to_owned(),
             value(highest),
             highest.map_or_else(|| UNKNOWN.to_owned(), |it| it.p99_ms.words("")),
-            value(breaking_point),
+            value(breaking_point.filter(|it| it.own_limit().is_none())),
             Vec::from_iter(
                 series.warning.map(str::to_owned).into_iter().chain(breaking_point.map(cause)),
             )
@@ -216,6 +216,22 @@ mod tests {
             let answer =
                 answer(&[loser, series("b", 100.0, &[8.0, 9.0]), series("c", 0.0, &[9.0])]);
             assert!(answer.starts_with("Winner: `b`. "), "{answer}");
+        }
+    }
+
+    #[test]
+    fn limit_of_the_setup_is_no_breaking_point() {
+        for (bottleneck, expected) in [
+            (Some(Bottleneck::Generator), ["–", "the load generator"]),
+            (Some(Bottleneck::Cpu), ["–", "this machine's CPU"]),
+            (Some(Bottleneck::Pool("--pool")), ["–", "a connection pool"]),
+            (Some(Bottleneck::MaxInFlight), ["–", "the limit on pending purchases"]),
+            (Some(Bottleneck::Conflicts), ["200", "write conflicts"]),
+            (None, ["200", "growing backlog"]),
+        ] {
+            let mut limited = series("a", 100.0, &[1.0]);
+            limited.points[1].bottleneck = bottleneck;
+            assert_eq!(table(Axis::Rate, &[limited]).rows[0][4..], expected);
         }
     }
 }
