@@ -48,7 +48,12 @@ fn sweep(report: &Report, part: &Part) -> Markup {
                 @for picture in &part.pictures {
                     @if let Picture::Lines(lines) = picture {
                         figure {
-                            figcaption { (lines.title) " " small { "Whiskers show the range over runs." } }
+                            figcaption {
+                                (lines.title)
+                                @if lines.lines.iter().any(|it| has_range(&it.points)) {
+                                    " " small { "Whiskers show the range over runs." }
+                                }
+                            }
                             div.card.large { (svg::sweep(lines, CHART_WIDTH)) }
                             div.card.small { (svg::sweep(lines, TELEPHONE)) }
                         }
@@ -59,6 +64,11 @@ fn sweep(report: &Report, part: &Part) -> Markup {
             (table("settings"))
         }
     }
+}
+
+/// Whether a curve has different values at the same x, which its chart shows as a whisker.
+fn has_range(points: &[(f64, f64)]) -> bool {
+    points.windows(2).any(|pair| pair[0].0 == pair[1].0 && pair[0].1 != pair[1].1)
 }
 
 /// Draws the rows of strategy, retry policy, throughput and p99 latency as bars. Strategies that
@@ -106,5 +116,16 @@ fn ranking(report: &Report, table: &Table) -> Markup {
             }
         }
         p.note { "p99 is the latency of a sale, excluding its work." }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn single_run_has_no_whiskers() {
+        assert!(!has_range(&[(100.0, 5.0), (100.0, 5.0), (200.0, 9.0), (200.0, 9.0)]));
+        assert!(has_range(&[(100.0, 5.0), (100.0, 5.0), (200.0, 8.0), (200.0, 9.0)]));
     }
 }
