@@ -97,6 +97,8 @@ pub struct Evidence {
     pub lag_p99_ms: f64,
     pub latency_p99_ms: f64,
     pub reached_max_in_flight: bool,
+    /// Whether errors alone turned away too many clients for the strategy to cope.
+    pub has_errors: bool,
 }
 
 impl Evidence {
@@ -116,7 +118,11 @@ impl Evidence {
             (is_contended, Bottleneck::Lock),
             (self.reached_max_in_flight, Bottleneck::MaxInFlight),
         ];
-        causes.into_iter().find_map(|(is_seen, cause)| is_seen.then_some(cause))
+        let cause = causes.into_iter().find_map(|(is_seen, cause)| is_seen.then_some(cause))?;
+        // A failing backend also adds waiters, and attempts that sell nothing.
+        let is_indirect =
+            !is_lock_saturated && matches!(cause, Bottleneck::Lock | Bottleneck::Conflicts);
+        if is_indirect && self.has_errors { None } else { Some(cause) }
     }
 }
 
@@ -166,6 +172,8 @@ mod tests {
             (Evidence { optimistic_attempts: 9.0, cpu_share: 1.0, ..crowded() }, Some(Conflicts)),
             (Evidence { lag_mean_ms: 3.0, work_ms: 30.0, ..crowded() }, Some(Generator)),
             (Evidence { lag_mean_ms: 3.0, work_ms: 500.0, ..none() }, None),
+            (Evidence { contention: 0.9, has_errors: true, ..none() }, None),
+            (Evidence { optimistic_attempts: 9.0, has_errors: true, ..none() }, None),
             (Evidence { cpu_share: 0.95, ..crowded() }, Some(Cpu)),
             (Evidence { lag_p99_ms: 30.0, latency_p99_ms: 40.0, ..none() }, Some(Generator)),
             (Evidence { lag_p99_ms: 30.0, latency_p99_ms: 400.0, ..none() }, None),

@@ -72,6 +72,7 @@ impl Point {
             lag_p99_ms: lags().map(|it| it.p99_ms).fold(0.0, f64::max),
             latency_p99_ms: p99_ms.most,
             reached_max_in_flight: lags().any(|it| it.reached_max_in_flight),
+            has_errors: share(&|it| it.undecided as f64) > TURNED_AWAY_MAX,
         };
         Some(Self {
             load,
