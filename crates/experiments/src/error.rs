@@ -2,6 +2,8 @@
 
 use std::io;
 
+use nix::errno::Errno;
+
 use locklab_cli::EXIT_USAGE;
 use locklab_embedded::EmbeddedError;
 use locklab_lab::error::LabError;
@@ -32,7 +34,7 @@ pub enum ScenarioError {
     #[error("{0}. {fix}", fix = fix(.0))]
     Backend(#[from] BackendError),
     /// A system call failed.
-    #[error("{0}. Check the current user's permissions (`id`) and resource limits (`ulimit -a`)")]
+    #[error("{0}{hint}", hint = system_hint(.0))]
     System(#[from] io::Error),
 }
 
@@ -44,6 +46,17 @@ fn fix(error: &BackendError) -> &'static str {
         }
         BackendError::Refused { .. } => "Fix what the server reports, and run the command again",
         _ => "Run the command again",
+    }
+}
+
+fn system_hint(error: &io::Error) -> &'static str {
+    let limits = [Errno::EMFILE, Errno::EAGAIN, Errno::ENOMEM, Errno::EFBIG];
+    if error.kind() == io::ErrorKind::PermissionDenied {
+        ". Check the current user's permissions (`id`)"
+    } else if limits.map(|it| Some(it as i32)).contains(&error.raw_os_error()) {
+        ". Check the current user's resource limits (`ulimit -a`)"
+    } else {
+        ""
     }
 }
 
@@ -113,5 +126,13 @@ mod tests {
             let text = ScenarioError::Backend(error).to_string();
             assert_eq!(text.contains("check that it is running"), is_suggested, "{text}");
         }
+    }
+
+    #[test]
+    fn system_error_gets_only_the_hint_that_applies() {
+        let text = |errno: Errno| ScenarioError::System(errno.into()).to_string();
+        assert!(text(Errno::EACCES).ends_with("(`id`)"));
+        assert!(text(Errno::EMFILE).ends_with("(`ulimit -a`)"));
+        assert_eq!(text(Errno::EPIPE), io::Error::from(Errno::EPIPE).to_string());
     }
 }
