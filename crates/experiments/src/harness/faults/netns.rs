@@ -42,7 +42,7 @@ impl Namespace {
             .process_group(0)
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
-            .stderr(Stdio::null())
+            .stderr(Stdio::piped())
             .kill_on_drop(true)
             .spawn()
             .map_err(|error| with_program("unshare", &error))?;
@@ -50,7 +50,16 @@ impl Namespace {
         let mut line = String::new();
         let mut stdout = BufReader::new(stdout);
         if time::timeout(COMMAND_TIMEOUT, stdout.read_line(&mut line)).await?? == 0 {
-            return Err(io::Error::other("unshare --net is not permitted: it requires root"));
+            let output = time::timeout(COMMAND_TIMEOUT, anchor.wait_with_output()).await??;
+            let stderr = String::from_utf8_lossy(&output.stderr);
+            let reason = match stderr.trim() {
+                "" => output.status.to_string(),
+                text if text.contains("not permitted") => {
+                    format!("{text}. It requires root, with CAP_SYS_ADMIN")
+                }
+                text => text.to_owned(),
+            };
+            return Err(io::Error::other(format!("cannot create a network namespace: {reason}")));
         }
         let pid = anchor.id().ok_or(io::ErrorKind::NotFound)?.to_string();
         // Device names are unique, so the name reserves the subnet.
