@@ -34,16 +34,16 @@ impl Holder {
         step: Step,
     ) -> Result<Self, ScenarioError> {
         plan.faults.push(Fault { action: Action::Pause(PAUSE_MAX), step });
-        let is_custom = plan.strategy.is_custom();
+        let hint = match plan.strategy.is_custom() {
+            true => {
+                format!(". If the step {step:?} is in your own code, call `faults.inject` there")
+            }
+            false => String::new(),
+        };
         let mut processes = WorkerPool::start(harness, vec![vec![plan]]).await?;
         let began_ns = clock::now_ns();
         processes.release().await?;
-        processes.wait_until_paused().await.map_err(|error| match is_custom {
-            true => ScenarioError::NotMeasured(format!(
-                "{error}. If the step {step:?} is in your own code, call `faults.inject` there"
-            )),
-            false => error,
-        })?;
+        processes.wait_until_paused(&hint).await?;
         Ok(Self { processes, began_ns })
     }
 

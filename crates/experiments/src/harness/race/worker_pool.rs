@@ -179,8 +179,9 @@ impl WorkerPool {
         result.map_err(ScenarioError::NotMeasured)
     }
 
-    /// Waits until a buyer is paused by an injected fault.
-    pub async fn wait_until_paused(&mut self) -> Result<(), ScenarioError> {
+    /// Waits until a buyer is paused by an injected fault. `hint` ends the error if the buyer
+    /// completes its purchase without a pause.
+    pub async fn wait_until_paused(&mut self, hint: &str) -> Result<(), ScenarioError> {
         let on_event = |_, event| match event {
             WorkerEvent::Standing => Some(Ok(())),
             WorkerEvent::Ended(purchases) => Some(Err(purchases.entries)),
@@ -188,8 +189,15 @@ impl WorkerPool {
         };
         self.until("the holder is paused", on_event).await?.map_err(|entries| {
             let outcome: &str = entries.last().map_or("nothing", |entry| entry.outcome.into());
-            let reason =
-                format!("the holder finished before it could be paused (outcome: {outcome})");
+            let detail = match entries.last() {
+                Some(entry) if entry.success => Some(hint.to_owned()),
+                Some(entry) => entry.error.as_ref().map(|it| format!(". The error was: {it}")),
+                None => None,
+            };
+            let reason = format!(
+                "the holder finished before it could be paused (outcome: {outcome}){}",
+                detail.unwrap_or_default()
+            );
             ScenarioError::NotMeasured(reason)
         })
     }
