@@ -12,6 +12,8 @@ use locklab_shop::{
 /// Why a run is inconclusive if a strategy that is known to oversell did not.
 pub const NO_RACE: &str = "The expected race condition did not occur. Raise --work";
 
+const NO_SALE: &str = "A run without a sale does not test the lock";
+
 /// Why a check failed, if every run that failed it had a TTL violation.
 pub const EXPIRED: &str = "Locks expired before their purchases ended. Raise --ttl";
 
@@ -115,8 +117,8 @@ pub fn missing_sales(runs: impl Iterator<Item = (usize, i64)>) -> Option<String>
     (missing > 0).then(|| {
         let purchases = counted(missing as u64, "confirmed purchase", "confirmed purchases");
         format!(
-            "The ledger lacks {purchases}, so it cannot rule out an oversell. A strategy must \
-             add each sale to the ledger"
+            "The ledger lacks {purchases}, so it cannot rule out an oversell. If the strategy is \
+             your own, it must add each sale to the ledger"
         )
     })
 }
@@ -172,6 +174,12 @@ pub fn judge(part: &mut Part, guarantee: Guarantee, race: &Race, runs: &[Run]) {
         _ if no_contention.is_some() && all_are_exact => {
             part.unknown(claim, format!("{observed}. {}", no_contention.unwrap_or_default()));
         }
+        _ if all_are_exact
+            && runs.iter().all(|run| run.sold == 0)
+            && Guarantee::listed(race) == Guarantee::Oversell =>
+        {
+            part.unknown(claim, format!("{observed}. {NO_SALE}"));
+        }
         _ if race.mistake.is_some()
             && all_are_exact
             && Guarantee::listed(race) == Guarantee::Oversell =>
@@ -182,10 +190,7 @@ pub fn judge(part: &mut Part, guarantee: Guarantee, race: &Race, runs: &[Run]) {
         }
         Guarantee::Exact | Guarantee::ExactWithinTtl if all_are_exact => {
             if runs.iter().any(|run| run.sold == 0) {
-                part.unknown(
-                    claim,
-                    format!("{observed}. A run without a sale does not test the lock"),
-                );
+                part.unknown(claim, format!("{observed}. {NO_SALE}"));
             } else {
                 part.check(claim, observed, true);
             }
@@ -384,5 +389,14 @@ mod tests {
         let late = "2 units were sold from a stock of 1. The product was oversold by 1. The audit \
             failed. Locklab ran the race 3 times for this result";
         assert_eq!(format_runs(&[Run { races: 3, ..run(2, false) }]), late);
+    }
+
+    #[test]
+    fn race_without_a_sale_does_not_advise_more_work() {
+        let unlocked = Race { lock: StrategyId::None.into(), ..race() };
+        let mut part = Part::new("a race");
+        judge(&mut part, Guarantee::Oversell, &unlocked, &[run(0, true)]);
+        assert_eq!(part.checks[0].met, CheckResult::Unknown);
+        assert!(part.checks[0].seen.ends_with(NO_SALE));
     }
 }

@@ -149,7 +149,7 @@ pub fn describe_outcome(outcome: Outcome) -> &'static str {
         Outcome::Fenced => "tried to write, but was rejected",
         Outcome::Lost => "lost its lock",
         Outcome::Conflict => "hit a write conflict",
-        Outcome::Unavailable => "could not reach a backend",
+        Outcome::Unavailable => "found a backend unavailable",
         Outcome::Error => "got an error",
     }
 }
