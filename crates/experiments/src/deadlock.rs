@@ -219,17 +219,23 @@ fn inconclusive_reason(
 ) -> Option<&'static str> {
     let all_sold = entries.iter().all(|entry| entry.success);
     let has_ttl_violation = entries.iter().any(|entry| entry.ttl_violated);
+    let has_given_up = entries.iter().any(|entry| entry.outcome == Outcome::Busy);
     match (args.mitigate, DeadlockBreaker::of(lock)) {
         (true, DeadlockBreaker::Lease) if !is_cycle && has_ttl_violation => {
             Some("Locks expired before the work finished. Raise --ttl")
         }
-        (true, DeadlockBreaker::Lease) if !is_cycle && !all_sold => {
+        (true, DeadlockBreaker::Lease) if !is_cycle && has_given_up => {
             Some("No deadlock formed, but not every process bought. To wait longer, raise --ttl")
         }
-        (false, DeadlockBreaker::Lease) if !is_cycle => Some(
-            "No deadlock formed, because the processes never held their first locks at the same \
-             time. Raise --ttl",
-        ),
+        (true, DeadlockBreaker::Lease) if !is_cycle && !all_sold => {
+            Some("No deadlock formed, but not every process bought")
+        }
+        (false, DeadlockBreaker::Lease) if !is_cycle && has_ttl_violation => {
+            Some("The recorded leases show no circular wait, and a lock expired. Raise --ttl")
+        }
+        (false, DeadlockBreaker::Lease) if !is_cycle => {
+            Some("The recorded leases show no circular wait")
+        }
         (false, DeadlockBreaker::Database) if all_sold && rolled_back(entries) == 0 => {
             Some("Every transaction committed, so no deadlock formed")
         }
