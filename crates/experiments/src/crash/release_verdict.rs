@@ -49,7 +49,7 @@ const ARRIVED_LATE: Verdict =
     Verdict::TtlTooShort("The lock may have expired before the other buyers arrived");
 const CLOSED_LATE: Verdict =
     Verdict::TtlTooShort("The TTL may have expired before the connection closed");
-const NEXT_EXPIRED: Verdict = Verdict::TtlTooShort("The next buyer's own lease expired");
+const NEXT_EXPIRED: Verdict = Verdict::TtlTooShort("The next buyer lost its own lock");
 
 pub fn decide(released_by: ReleasedBy, crash: &Crash) -> Verdict {
     let Crash { began_ns, killed_ns, ttl_ns, before, at_once, next } = *crash;

@@ -97,9 +97,9 @@ pub async fn run_ttl_edge(
     let late = runs.iter().filter(|run| run.entries.iter().any(|entry| entry.ttl_violated)).count();
     let all = runs.len();
     let expired = match (late, all) {
-        (0, _) => "No lock expired mid-work".to_owned(),
-        (_, 1) => "A lock expired mid-work".to_owned(),
-        _ => format!("A lock expired mid-work in {late} of {all} runs"),
+        (0, _) => "No lock expired during a purchase".to_owned(),
+        (_, 1) => "A lock expired during a purchase".to_owned(),
+        _ => format!("A lock expired during a purchase in {late} of {all} runs"),
     };
     let observed = format!("the first buyer {ends}. {expired}");
     if guarantee == Guarantee::Oversell && ReleasedBy::of(lock) == ReleasedBy::Ttl {
