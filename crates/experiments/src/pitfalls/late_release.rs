@@ -93,8 +93,12 @@ async fn interleave(trial: Trial<'_>) -> Result<Observed, ScenarioError> {
     if first.outcome == Outcome::Lost {
         return Err(not_measured(FIRST, ttl, "Raise --ttl"));
     }
-    if !was_held || second.hold_ms >= lock.row().validity(LONG_TTL).as_secs_f64() * 1e3 {
+    if second.hold_ms >= lock.row().validity(LONG_TTL).as_secs_f64() * 1e3 {
         return Err(not_measured(SECOND, LONG_TTL, &format!("Its TTL was {LONG_TTL:?}; {AGAIN}")));
+    }
+    if !was_held {
+        let reason = format!("the lock showed no holder while the {SECOND} was paused");
+        return Err(ScenarioError::NotMeasured(reason));
     }
     Ok(Observed { entries: [first, second, third], stopped_ns, resumed_ns, is_deleted })
 }

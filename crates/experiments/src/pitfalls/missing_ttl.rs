@@ -44,7 +44,7 @@ pub(super) async fn run(trial: Trial<'_>, part: &mut Part) -> Result<(), Scenari
             Some(asked_ns + left.as_nanos() as u64),
         ),
         Some(_) => ("the lock had no TTL".to_owned(), None),
-        None => ("the lock had already expired".to_owned(), Some(killed_ns)),
+        None => ("the lock was free".to_owned(), Some(killed_ns)),
     };
     // A lock without a TTL may still become free, if a waiter repairs it.
     let wait =
