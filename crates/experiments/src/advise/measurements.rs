@@ -89,8 +89,8 @@ pub async fn measure(
     let mut measurement = Measurement { race: None, paused: None };
     let policy = match row.family {
         Family::LockFree => RetryPolicy::Jitter,
-        Family::Lock if load.processes > 1 => RetryPolicy::Fifo,
-        // Under `fifo`, the clients of one process queue up, and would not contend.
+        // Under `fifo`, the clients of one process share a lease. They would not contend, and the
+        // throughput would be overstated.
         Family::Lock => RetryPolicy::Notify,
     };
     if let Err(reason) = harness.need(lock.into()) {
