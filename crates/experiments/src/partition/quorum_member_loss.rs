@@ -193,7 +193,8 @@ impl Ensemble {
             };
             let has_outlived = attempts.iter().any(is_outlived);
             if has_outlived && attempts.iter().all(|it| is_ok(it) || is_outlived(it)) {
-                let reason = "the election took longer than the TTL; increase --ttl";
+                let reason =
+                    "a purchase took longer than the TTL, and lost its lock; increase --ttl";
                 part.unknown(claim, reason);
             } else {
                 monitor.schedule(ELECTION_MARGIN).check(part, claim, outcomes(&attempts), is_met);
