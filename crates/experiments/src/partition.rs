@@ -18,7 +18,7 @@ use serde_json::json;
 
 use self::testbed::{Testbed, TestbedOptions};
 use crate::{
-    ScenarioError,
+    AGAIN, ScenarioError,
     harness::{need_ttl, part_runner::run_parts},
     record_versions,
 };
@@ -26,6 +26,7 @@ use locklab_cli::{Config, PartName, PartitionArgs};
 use locklab_report::{Part, Report};
 use locklab_shop::{
     backends::version::ServerVersion,
+    order::receipt::Receipt,
     strategy::{Expected, Family, StrategyId},
 };
 
@@ -74,6 +75,16 @@ fn fenced() -> impl Iterator<Item = StrategyId> {
         id.row().family == Family::Lock && id.row().expected == Expected::ExactAlways
     };
     StrategyId::all().filter(is_fenced)
+}
+
+/// The error for a first buyer whose purchase ended before the step at which it should pause.
+fn ended_early(receipt: &Receipt, step: &str) -> ScenarioError {
+    let outcome = <&str>::from(receipt.outcome);
+    let failure = receipt.failure.as_ref().map(ToString::to_string);
+    let result = failure.as_deref().unwrap_or(outcome);
+    ScenarioError::NotMeasured(format!(
+        "the first buyer did not reach its {step} (result: {result}); {AGAIN}"
+    ))
 }
 
 /// Runs the selected parts.

@@ -4,9 +4,9 @@
 use serde_json::json;
 use tokio::time::Duration;
 
-use super::Context;
+use super::{Context, ended_early};
 use crate::{
-    AGAIN, FinalState, Progress, STEP_TIMEOUT, ScenarioError, StallMonitor,
+    FinalState, Progress, STEP_TIMEOUT, ScenarioError, StallMonitor,
     harness::{
         faults::{faulty_server::Node, proxy::LinkMode},
         holder_process::fixed_retry,
@@ -78,8 +78,8 @@ async fn run_buyers(
     let order = Order { ttl: TTL, ..Order::of(lock, product.clone()) };
     let first = FirstBuyer::arrive(&labs[0], order, Step::Write, STEP_TIMEOUT).await?;
     if !first.has_arrived {
-        let reason = format!("the first buyer did not reach its write; {AGAIN}");
-        return Err(ScenarioError::NotMeasured(reason));
+        let (receipt, _) = first.end().await?;
+        return Err(ended_early(&receipt, "write"));
     }
     stock.set_mode(LinkMode::Nothing).await?;
     labs[0].faults().end_pauses();

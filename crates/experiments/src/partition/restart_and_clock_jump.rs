@@ -7,11 +7,11 @@ use serde_json::{Value, json};
 use tokio::time::{Duration, Instant};
 
 use super::{
-    Context, fenced,
+    Context, ended_early, fenced,
     testbed::{NODE_TIMEOUT, Testbed, TestbedOptions},
 };
 use crate::{
-    AGAIN, FinalState, Progress, ScenarioError, StallMonitor,
+    FinalState, Progress, ScenarioError, StallMonitor,
     harness::{
         holder_process::fixed_retry,
         two_buyers::{self, BASE, FirstBuyer, TwoBuyerRun},
@@ -160,8 +160,8 @@ async fn run_buyers(
     let order = || Order { ttl, ..Order::of(lock, product.clone()) };
     let first = FirstBuyer::arrive(&testbed.labs[0], order(), Step::Work, work).await?;
     if !first.has_arrived {
-        let reason = format!("the first buyer did not acquire the lock; {AGAIN}");
-        return Err(ScenarioError::NotMeasured(reason));
+        let (receipt, _) = first.end().await?;
+        return Err(ended_early(&receipt, "work"));
     }
     let deadline = Instant::now() + work;
     match fault {
