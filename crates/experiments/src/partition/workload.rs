@@ -116,7 +116,11 @@ impl Clients {
             found = probe(attempts);
             found.is_some()
         });
-        time::timeout(STEP_TIMEOUT, wait).await.ok();
+        let is_sold_out = time::timeout(STEP_TIMEOUT, wait).await.is_ok_and(|it| it.is_err());
+        if is_sold_out {
+            let text = format!("the product sold out while Locklab waited until {what}; {AGAIN}");
+            return Err(ScenarioError::NotMeasured(text));
+        }
         found.ok_or_else(|| self.timeout_error(what))
     }
 
@@ -182,6 +186,14 @@ mod tests {
             }
         });
         Clients { attempts, early_units: Arc::new(Semaphore::new(0)), _buyers: buyers }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn selling_out_is_not_a_timeout() {
+        let sold_out = clients(&[1]).attempts_since(Instant::now()).await;
+        assert!(sold_out.unwrap_err().to_string().contains("sold out"));
+        let stuck = clients(&[70]).attempts_since(Instant::now()).await;
+        assert!(stuck.unwrap_err().to_string().contains("timed out"));
     }
 
     #[tokio::test(start_paused = true)]
