@@ -66,8 +66,9 @@ pub fn judge(
         check(part, claim, observed, (were_stale, were_stale), *dropped);
     }
     if missed > 0 {
-        let reason =
-            format!("in {missed} of {all} pauses, the leader was not in the middle of a task");
+        let reason = format!(
+            "after {missed} of {all} pauses, no stale write was reported as accepted or fenced"
+        );
         schedule.check(part, "each leader is paused in the middle of a task", reason, false);
     } else if strategy.row().has_fencing_token() {
         let fenced = count(StaleWrite::Fenced);
