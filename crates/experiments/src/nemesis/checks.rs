@@ -77,7 +77,7 @@ pub async fn settle(workload: &Arc<Workload>, records: &mut [Record]) -> Result<
                     == PurchaseResult::NotSold(Outcome::Busy)
                 {
                     let stuck = format!(
-                        "Its `{}` lock was still held after all purchases had ended",
+                        "Its `{}` lock was `busy` for a new purchase, after all others had ended",
                         row.name
                     );
                     record.stuck.push(format!("{}. {stuck}", describe_batch(&batch)));
