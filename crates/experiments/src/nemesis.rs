@@ -132,11 +132,12 @@ pub async fn run(config: &Config, args: &NemesisArgs) -> Result<Report, Scenario
         result = config.stop.run_until_cancelled(settled).await.unwrap_or(Ok(()));
         teardown::run(testbed.close()).await;
     }
+    let is_complete = result.is_ok() && !config.stop.is_cancelled();
     if let Err(error) = result {
         part.unknown("the scenario runs to completion", error);
     }
     let mut report = Report { seed: Some(args.seed), servers, ..Report::new("nemesis") };
-    report::write_report(&mut part, &workload, &records, &phases, &faults);
+    report::write_report(&mut part, &workload, &records, &phases, &faults, is_complete);
     workload.settings.show(&mut part);
     report.parts.push(part);
     report.answer = Some(answer::answer(&report, &records, phases.len()));

@@ -20,22 +20,28 @@ use locklab_report::{
 use locklab_shop::strategy::{Strategy, server::Store};
 
 /// The reason given if the run ended before any product was audited.
-const NOT_AUDITED: &str = "no product was audited. Increase --duration";
+const NOT_AUDITED: &str = "no product was audited";
+/// The hint for what a run lacks, if it used all of its time.
+const RUN_LONGER: &str = ". Increase --duration";
 
 /// Adds all results to a part. `faults` are those that could have been injected.
+/// `is_complete`: neither an error nor a signal ended the run.
 pub fn write_report(
     part: &mut Part,
     workload: &Workload,
     records: &[Record],
     phases: &[Phase],
     faults: &[FaultName],
+    is_complete: bool,
 ) {
+    // A run without faults ends at once, whatever its duration.
+    let hint = if is_complete && !faults.is_empty() { RUN_LONGER } else { "" };
     let mut all = Count::default();
     records.iter().for_each(|record| all.add(&record.count));
-    check_all(part, records, &all);
-    check_recoveries(part, records, phases);
+    check_all(part, records, &all, hint);
+    check_recoveries(part, records, phases, hint);
     records.iter().for_each(|record| check_guarantee(part, record));
-    check_coverage(part, records, phases, faults, &all);
+    check_coverage(part, records, phases, faults, &all, hint);
     part.measure("purchases", "total", vec![all.all as f64]);
     let columns =
         ["strategy", "purchases", "confirmed", "unknown", "expired", "fenced", "ledgers", "lost"];
@@ -69,13 +75,15 @@ pub fn write_report(
 }
 
 /// Checks what must hold for every strategy, even for unsafe ones.
-fn check_all(part: &mut Part, records: &[Record], all: &Count) {
+fn check_all(part: &mut Part, records: &[Record], all: &Count, hint: &str) {
+    let has_failed_audits = records.iter().any(|record| !record.unaudited.is_empty());
+    let hint = if has_failed_audits { "" } else { hint };
     let ledgers: u64 = records.iter().map(|record| record.ledgers.0).sum();
     let Count { all: purchases, sold, unknown, .. } = all;
     let mut check = |violation, claim: &str, success: String, checked: u64| {
         let violations_of = violations_of(records, &violation);
         match (&violations_of[..], checked) {
-            ([], 0) => part.unknown(claim, NOT_AUDITED),
+            ([], 0) => part.unknown(claim, format!("{NOT_AUDITED}{hint}")),
             ([], _) => part.check(claim, success, true),
             _ => part.check(claim, first(&violations_of), false),
         }
@@ -108,7 +116,7 @@ fn check_all(part: &mut Part, records: &[Record], all: &Count) {
     let stuck: Vec<&String> = records.iter().flat_map(|record| &record.stuck).collect();
     let claim = "no lock is leaked";
     match (&stuck[..], *purchases) {
-        ([], 0) => part.unknown(claim, NOT_AUDITED),
+        ([], 0) => part.unknown(claim, format!("{NOT_AUDITED}{hint}")),
         ([], _) => {
             let observed = "the test found no lock that stayed held after its purchases ended";
             part.check(claim, with_exemptions(observed, records), true);
@@ -141,7 +149,7 @@ fn first(violations_of: &[impl Display]) -> String {
     }
 }
 
-fn check_recoveries(part: &mut Part, records: &[Record], phases: &[Phase]) {
+fn check_recoveries(part: &mut Part, records: &[Record], phases: &[Phase], hint: &str) {
     let mut unrecovered = Vec::new();
     for phase in phases {
         let name = phase.scheduled.name.name();
@@ -158,7 +166,7 @@ fn check_recoveries(part: &mut Part, records: &[Record], phases: &[Phase]) {
     }
     let claim = "every strategy recovers after every fault";
     match (phases, &unrecovered[..]) {
-        ([], _) => part.unknown(claim, "no fault was injected. Increase --duration"),
+        ([], _) => part.unknown(claim, format!("no fault was injected{hint}")),
         (_, []) => {
             let faults = counted(phases.len() as u64, "fault", "faults");
             let observed = format!("the test injected {faults}");
@@ -220,6 +228,7 @@ fn check_coverage(
     phases: &[Phase],
     faults: &[FaultName],
     all: &Count,
+    hint: &str,
 ) {
     let mut check = |fault: FaultName, concerns: fn(&Strategy) -> bool, claim: &str, count: u64| {
         if !faults.contains(&fault) || !records.iter().any(|it| concerns(it.lock.row())) {
@@ -228,11 +237,11 @@ fn check_coverage(
         let was_injected = phases.iter().any(|phase| phase.scheduled.name == fault);
         match count {
             0 if was_injected => {
-                part.unknown(claim, "this did not happen during the run. Increase --duration");
+                part.unknown(claim, format!("this did not happen during the run{hint}"));
             }
             0 => {
                 let name = fault.name();
-                let reason = format!("the fault `{name}` was never injected. Increase --duration");
+                let reason = format!("the fault `{name}` was never injected{hint}");
                 part.unknown(claim, reason);
             }
             _ => {
@@ -318,9 +327,25 @@ mod tests {
     use locklab_shop::strategy::StrategyId;
 
     #[test]
+    fn a_longer_run_is_advised_only_if_it_can_help() {
+        let is_advised = |record: Record, faults: &[FaultName], is_complete| {
+            let mut part = Part::new("a run");
+            let workload = Workload::new(&[]).unwrap();
+            write_report(&mut part, &workload, &[record], &[], faults, is_complete);
+            part.checks[0].seen.ends_with(RUN_LONGER)
+        };
+        let faults = [FaultName::RedisKill];
+        assert!(is_advised(Record::default(), &faults, true));
+        assert!(!is_advised(Record::default(), &faults, false));
+        assert!(!is_advised(Record::default(), &[], true));
+        let failed = Record { unaudited: vec!["timed out".to_owned()], ..Record::default() };
+        assert!(!is_advised(failed, &faults, true));
+    }
+
+    #[test]
     fn unchecked_claims_are_unknown() {
         let mut part = Part::new("a run that was stopped at once");
-        check_all(&mut part, &[Record::default()], &Count::default());
+        check_all(&mut part, &[Record::default()], &Count::default(), "");
         assert!(
             part.checks.iter().all(|check| check.met == CheckResult::Unknown),
             "{:?}",
@@ -340,8 +365,8 @@ mod tests {
                 is_healthy: true,
             }];
             let mut part = Part::new("a run");
-            check_all(&mut part, &records, &Count { all: 1, ..Count::default() });
-            check_recoveries(&mut part, &records, &phases);
+            check_all(&mut part, &records, &Count { all: 1, ..Count::default() }, "");
+            check_recoveries(&mut part, &records, &phases, "");
             let passes = part.checks.iter().filter(|check| check.met == CheckResult::Yes);
             let exemptions = passes.filter(|check| check.seen.contains("was not checked")).count();
             (exemptions, recoveries(&records, &phases).unwrap().rows[0][1].clone())
@@ -384,7 +409,7 @@ mod tests {
             let mut part = Part::new("a run");
             let all = Count { unheard, ..Count::default() };
             let records = [Record { lock, ..Record::default() }];
-            check_coverage(&mut part, &records, &phases, faults, &all);
+            check_coverage(&mut part, &records, &phases, faults, &all, "");
             part.checks.pop().map(|check| (check.met, check.seen.contains("never injected")))
         };
         let atomic = StrategyId::Atomic;
