@@ -171,10 +171,11 @@ async fn measured(
     let name = lock.row().name;
     let _spinner = Progress::spinner(format!("Measuring {} purchases with `{name}`", args.samples));
     let purchases = workloads::measure(harness, lock, &works, args.concurrency).await?;
-    if purchases.is_empty() {
-        return Err(ScenarioError::NotMeasured(STOPPED.to_owned()));
-    }
     let is_stopped = harness.config.stop.is_cancelled();
+    if purchases.is_empty() {
+        let reason = if is_stopped { STOPPED } else { "every purchase ended with `sold_out`" };
+        return Err(ScenarioError::NotMeasured(reason.to_owned()));
+    }
     let planned = if is_stopped { purchases.len() } else { works.len() };
     let count = counted(planned as u64, "purchase", "purchases");
     let title = format!("Hold time of `{name}` over {count} (seed {})", args.seed);
