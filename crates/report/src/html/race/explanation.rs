@@ -161,7 +161,7 @@ fn success(raced: &StrategyRace<'_>) -> &'static str {
             buyer waited, and found the product sold out.";
     }
     if raced.gave_up() > 0 {
-        return "Some buyers gave up without getting the lock, so stock was left unsold.";
+        return "Some buyers gave up with the outcome `busy`, and stock was left unsold.";
     }
     if raced.skips_row_lock() {
         return "By chance, no sale was overwritten in this run. Without a row lock, the next run \
