@@ -61,10 +61,12 @@ pub fn timeline(
         _ if is_lock_free => (ATOMIC_TITLE, "atomic operation"),
         _ => (UNLOCKED_TITLE, "holds the lock"),
     };
+    let stale = match leases().any(|it| it.forced_ns.is_some()) {
+        true => "lock lost, still running",
+        false => "lock expired, still running",
+    };
     let (believed, overlap) = match has_lock {
-        true if leases().all(|it| it.exclusive) => {
-            ("lock expired, still running", "concurrent holders")
-        }
+        true if leases().all(|it| it.exclusive) => (stale, "concurrent holders"),
         true => ("running without the product's lock", "concurrent read-modify-write"),
         false => ("running without a lock", "concurrent read-modify-write"),
     };
@@ -326,6 +328,21 @@ mod tests {
         assert_eq!(drawn("postgres-advisory", &long), (2_000, vec![]), "its connection kept it");
         let [granted] = died;
         assert_eq!(drawn("safe", &[granted, released(50, None, FORCED)]), (50, vec![]));
+    }
+
+    #[test]
+    fn a_revoked_lease_is_not_called_expired() {
+        let label = |events: &[Event]| {
+            let tally = Tally { initial: 1, stock: 1, sold: 0 };
+            let record = Record { lock: "safe".into(), ..record("o", "a", events) };
+            let legend = timeline(&tally, &[record], |_| None).unwrap().legend;
+            legend.into_iter().find(|(shade, _)| *shade == Shade::Believed).unwrap().1
+        };
+        let grant = || granted(10, "a", Some(900));
+        let expired = [grant(), released(2_000, None, "expired")];
+        assert_eq!(label(&expired), "lock expired, still running");
+        let revoked = [grant(), released(50, None, FORCED), released(500, None, "expired")];
+        assert_eq!(label(&revoked), "lock lost, still running");
     }
 
     fn lane_of(believed: &[(u64, u64)]) -> Lane {
