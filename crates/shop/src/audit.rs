@@ -153,7 +153,7 @@ fn check_conservation(tally: &Tally, findings: &mut Findings) {
     if stock < expected {
         let line = format!(
             "after selling {sold} of {initial} units, the stock should be {expected}. It is only \
-             {stock}. Something other than a purchase changed the stock"
+             {stock}. The ledger has no sale for the missing units"
         );
         findings.add("foreign write", [line]);
     }
