@@ -107,7 +107,9 @@ const TIMEOUT: Duration = Duration::from_secs(2);
 /// The server does not respond, or reports that it is not ready, and why.
 pub async fn check(listen: SocketAddr) -> Result<(), Cause> {
     let result = time::timeout(TIMEOUT, ask(connect_address(listen), Method::GET, "/readyz")).await;
-    let response = result.unwrap_or_else(|_| Err("request timed out".into()));
+    let response = result.map_err(|_| {
+        format!("cannot reach Locklab at {listen}: request timed out after {TIMEOUT:?}")
+    })?;
     let (status, body) = response.map_err(|error| {
         format!(
             "cannot reach Locklab at {listen}: {error}. Start Locklab on that address. If \
