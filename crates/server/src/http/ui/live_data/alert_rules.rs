@@ -82,7 +82,8 @@ pub fn firing_alerts(series_store: &TimeSeriesStore) -> Vec<Alert> {
             units(&counts),
             coincidences(mistake_facts(&counts))
         ),
-        fix: "Demo races fail on purpose, so this oversell is not a problem.",
+        fix: "Races can fail on purpose, so this does not count as a problem. The race's page \
+              says whether the oversell was expected.",
         severity: Severity::Expected,
     });
     // Saturation comes before the latency alerts, because it can cause them.
