@@ -1,6 +1,9 @@
 //! The fixes that depend on the situation. None recommends what a strategy already has.
 
-use locklab_shop::strategy::{Strategy, server::Store};
+use locklab_shop::strategy::{
+    Strategy,
+    server::{Backend, Store},
+};
 
 pub const SATURATION: &str = "That delay is Locklab's, and not the lock's. Raise `--servers`, give \
     Locklab more CPU, or use fewer clients.";
@@ -33,6 +36,11 @@ pub fn expiry(strategy: &Strategy) -> &'static str {
         (true, false) => {
             "Renewal does not cover a long pause, or a backend that loses the lease. Raise the TTL \
              above the longest pause, or use `lock=fenced`, which rejects stale writes."
+        }
+        (true, true) if strategy.backend == Backend::ZooKeeper => {
+            "Renewal does not cover a long pause, or a backend that loses the lease. Raise the TTL \
+             above the longest pause. The TTL is capped at two thirds of \
+             `--zookeeper-session-timeout`, so raise that too."
         }
         (true, true) => {
             "Renewal does not cover a long pause, or a backend that loses the lease. Raise the TTL \

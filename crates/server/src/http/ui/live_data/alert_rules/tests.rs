@@ -235,3 +235,10 @@ fn saturation_needs_many_long_waits_on_all_servers_together() {
     assert!(alerts(125, 0.03, 31.0).is_empty(), "a slow lock is the limit");
     assert!(alerts(124, 0.03, 0.0).is_empty() && alerts(125, 0.019, 0.0).is_empty());
 }
+
+#[test]
+fn the_expiry_advice_for_zookeeper_names_the_session_timeout() {
+    let names_it = |id: StrategyId| advice::expiry(id.row()).contains("session-timeout");
+    assert!(names_it(StrategyId::Zookeeper));
+    assert!(!names_it(StrategyId::Etcd));
+}
