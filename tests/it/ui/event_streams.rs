@@ -132,7 +132,7 @@ async fn redlock_node_outage_is_reported() {
     let mut viewer = Viewer::new(&server, "problems").await;
     viewer.until("No problems").await;
     backends.nodes[0].hang();
-    viewer.until("Warning</span> <strong>redlock-1 is down").await;
+    viewer.until("Warning</span> <strong>redlock-1 is unreachable").await;
     backends.nodes[0].wake();
     viewer.until("No problems").await;
 }

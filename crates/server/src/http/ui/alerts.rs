@@ -221,7 +221,7 @@ fn nodes(backends: &Backends) -> Vec<Alert> {
     let missing = nodes.clients().iter().filter_map(|node| {
         let what = match node.health().status() {
             ServerStatus::Fit => return None,
-            ServerStatus::Away(reason) => format!("{} is down ({reason})", node.name()),
+            ServerStatus::Away(reason) => format!("{} is unreachable ({reason})", node.name()),
             ServerStatus::Unfit(reason) | ServerStatus::Refusing(reason) => {
                 format!("{}: {reason}", node.name())
             }
