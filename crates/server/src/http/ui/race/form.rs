@@ -181,8 +181,8 @@ impl Form<'_> {
                 @if let Some(first) = unavailable.first() {
                     a.seen href={ "/strategies#" (first.name) } {
                         @let count = unavailable.len() as u64;
-                        (counted(count, "more strategy needs", "more strategies need"))
-                        " other backends"
+                        (counted(count, "more strategy is", "more strategies are"))
+                        " unavailable"
                     }
                 }
                 // The script requires a choice.
