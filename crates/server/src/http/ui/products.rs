@@ -319,7 +319,7 @@ fn draw(
         } @else if evidence.recorded > 0 && evidence.history.is_empty() {
             p.note { "There is no timeline. Only the most recently sold products keep a history." }
         } @else {
-            p.note { "There is no timeline, because no recorded purchase held a lock." }
+            p.note { "There is no timeline, because the history records no lease." }
         }
         h2 { "Evidence" }
         p {
