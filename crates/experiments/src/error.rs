@@ -49,7 +49,9 @@ fn fix(error: &BackendError) -> &'static str {
     }
 }
 
-fn system_hint(error: &io::Error) -> &'static str {
+/// The fix for a failed system call, as a suffix. It is empty unless the error implies one.
+#[must_use]
+pub fn system_hint(error: &io::Error) -> &'static str {
     let limits = [Errno::EMFILE, Errno::EAGAIN, Errno::ENOMEM, Errno::EFBIG];
     if error.kind() == io::ErrorKind::PermissionDenied {
         ". Check the current user's permissions (`id`)"

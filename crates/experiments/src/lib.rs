@@ -24,7 +24,7 @@ mod run_all;
 
 pub use self::{
     advise::{ONCE, choose, decision},
-    error::ScenarioError,
+    error::{ScenarioError, system_hint},
     harness::{
         progress::{Doing, ProgressHandle},
         web_races::carry_out,

@@ -4,6 +4,7 @@ use std::{io, net::SocketAddr, process::ExitStatus};
 
 use crate::telemetry::TelemetryError;
 use locklab_cli::{EXIT_FAILURE, EXIT_USAGE};
+use locklab_experiments::system_hint;
 use locklab_lab::error::LabError;
 
 /// Why the server could not start, or did not shut down cleanly.
@@ -49,7 +50,7 @@ pub enum ServerError {
     )]
     Abandoned,
     /// Another system call failed.
-    #[error("{0}. Check the current user's permissions (`id`) and resource limits (`ulimit -a`)")]
+    #[error("{0}{hint}", hint = system_hint(.0))]
     System(#[from] io::Error),
 }
 
