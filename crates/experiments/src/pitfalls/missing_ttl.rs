@@ -116,7 +116,8 @@ fn picture(
     }
     timeline.lanes.insert(0, Lane { name: FIRST.to_owned(), spans: vec![held], marks: vec![] });
     mark(&mut timeline, FIRST, killed_ns, ('K', "killed"));
-    if let Some(at_ns) = expires_ns {
+    // A lock that was already free may not have expired.
+    if let Some(at_ns) = expires_ns.filter(|it| *it > killed_ns) {
         mark(&mut timeline, FIRST, at_ns, (EXPIRY, "TTL expires"));
     }
     mark_wait(&mut timeline, NEXT, next);
