@@ -95,6 +95,11 @@ fn is_oversell(alert: &Alert) -> bool {
     ["Oversold", "UnsafeStrategyOversold"].contains(&alert.alert)
 }
 
+/// Such an oversell may be a lesson, or a bug in a custom lock. The counters cannot tell.
+fn is_race_of_safe_strategy(alert: &Alert) -> bool {
+    alert.severity == Severity::Expected && alert.alert == "Oversold"
+}
+
 /// The banners of the Live page: every oversell, which add up to `oversold` units, and then the most
 /// serious other alert.
 pub fn summary(problems: &[Alert], oversold: u64) -> Markup {
@@ -104,6 +109,7 @@ pub fn summary(problems: &[Alert], oversold: u64) -> Markup {
     let sentence = |alert: &Alert| {
         html! {
             @match alert.severity {
+                _ if is_race_of_safe_strategy(alert) => {}
                 Severity::Expected => "As intended, ",
                 severity => { (label(severity).1) ": " }
             }
@@ -180,8 +186,10 @@ fn runbook(alert: &str) -> String {
     format!("/docs/alerts.md#{}", alert.to_lowercase())
 }
 
-fn item(Alert { alert, what, fix, severity }: &Alert) -> Markup {
+fn item(firing: &Alert) -> Markup {
+    let Alert { alert, what, fix, severity } = firing;
     let (class, word) = label(*severity);
+    let word = if is_race_of_safe_strategy(firing) { "Race" } else { word };
     html! {
         li.panel {
             span.pill.(class) { (word) } " " strong { (prose(what)) }
@@ -243,4 +251,18 @@ pub fn full(backends: &Backends) -> Vec<String> {
         Some(format!("{} is {part:.0} % full", status.name))
     });
     full.collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_an_unsafe_strategy_oversells_as_intended() {
+        for (alert, is_intended) in [("UnsafeStrategyOversold", true), ("Oversold", false)] {
+            let race = Alert { alert, what: String::new(), fix: "", severity: Severity::Expected };
+            assert_eq!(item(&race).into_string().contains("Expected"), is_intended);
+            assert_eq!(summary(&[race], 1).into_string().contains("As intended"), is_intended);
+        }
+    }
 }
