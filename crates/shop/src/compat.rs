@@ -133,7 +133,7 @@ impl LeaseOwners {
 #[doc(hidden)]
 impl Order {
     pub fn describe(&self) -> String {
-        self.fingerprint(self.stand_in())
+        crate::order::ExtendedOrder::from(self).fingerprint()
     }
 
     pub fn wish(&self) -> LeaseOptions {

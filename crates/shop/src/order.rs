@@ -91,14 +91,6 @@ impl Order {
         LeaseOptions { ttl: self.ttl, extensions: self.extensions, faults: self.faults.clone() }
     }
 
-    /// The strategy and the items as text, in lock order. A retry with the same idempotency key
-    /// must have the same fingerprint.
-    pub(crate) fn fingerprint(&self, strategy: StrategyKey) -> String {
-        let item = |item: &Item| format!("{} {}", item.quantity, item.product);
-        let items: Vec<String> = self.items.iter().map(item).collect();
-        format!("{}: {}", strategy.row().name, items.join(", "))
-    }
-
     /// Whether the order must not share a lease with other orders: its leases are to be extended,
     /// or faults may damage them.
     #[must_use]
@@ -128,6 +120,14 @@ impl<'a> ExtendedOrder<'a> {
     #[must_use]
     pub fn borrowed(strategy: StrategyKey, base: &'a Order) -> Self {
         Self::new(strategy, Cow::Borrowed(base))
+    }
+
+    /// The strategy and the items as text, in lock order. A retry with the same idempotency key
+    /// must have the same fingerprint.
+    pub(crate) fn fingerprint(&self) -> String {
+        let item = |item: &Item| format!("{} {}", item.quantity, item.product);
+        let items: Vec<String> = self.items.iter().map(item).collect();
+        format!("{}: {}", self.strategy.row().name, items.join(", "))
     }
 }
 

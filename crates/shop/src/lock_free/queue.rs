@@ -363,7 +363,7 @@ async fn key(order: &Order, stock: &dyn Stock) -> Result<IdempotencyRecord, Fail
         product: product.clone(),
         generation: generation.ok_or_else(|| Failure::Absent(product.clone()))?,
         claim: OwnerToken::random(),
-        order: order.fingerprint(order.stand_in()),
+        order: ExtendedOrder::from(order).fingerprint(),
         order_id: order.id.clone(),
         ttl: ANSWER_TTL,
     })

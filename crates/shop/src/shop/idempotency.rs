@@ -128,7 +128,7 @@ async fn begin(
         product: product.clone(),
         generation,
         claim: OwnerToken::random(),
-        order: order.fingerprint(order.strategy),
+        order: order.fingerprint(),
         order_id: order.id.clone(),
         ttl,
     };
