@@ -42,7 +42,9 @@ const WAIT_MIN: Duration = Duration::from_secs(1);
 pub(super) fn applies_to(strategy: StrategyKey) -> bool {
     let row = strategy.row();
     // Redis is faster than Locklab, so a wait here would report Locklab's delay as the lock's.
-    let uses_only_redis = row.backend == Backend::Redis && row.store == Store::Redis;
+    let uses_only_redis = row.backend == Backend::Redis
+        && row.store == Store::Redis
+        && strategy.own_backend().is_none();
     !uses_only_redis && pacing::is_active()
 }
 
