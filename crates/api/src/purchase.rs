@@ -293,7 +293,8 @@ impl PurchaseRequest {
         let is_shed = matches!(receipt.failure, Some(Failure::QueueFull(_)));
         if is_shed || status.is_server_error() {
             let problem = Problem::failed_purchase(self.order.strategy, &receipt);
-            let is_configured = app.backends.has(self.order.strategy.row());
+            let strategy = self.order.strategy;
+            let is_configured = app.backends.has(strategy.row()) && app.shop.has(strategy);
             return Err(if is_configured { problem } else { problem.permanent() });
         }
         let is_replayed = receipt.repeated;

@@ -95,6 +95,7 @@ async fn an_own_backend_is_not_called_redis() {
     let server = Server::run(command_of(&example("broken_locks"), &[]));
     let reply = server.post("/purchase?lock=no-server").await.with_status(503);
     assert!(reply.text.contains("memcached is unavailable"), "{}", reply.text);
+    assert_eq!(reply.header("retry-after"), "", "only a restart can help");
     let strategy = server.strategy("no-server").await;
     assert_eq!(strategy["lock_service"], "memcached");
     assert!(!strategy["mistakes"].to_string().contains("get-then-set"), "{strategy}");

@@ -46,6 +46,13 @@ impl Shop {
         self
     }
 
+    /// Whether the strategy could be built. If not, only a restart can help. Internal to Locklab.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has(&self, strategy: StrategyKey) -> bool {
+        !matches!(self.strategies[strategy], StrategyImpl::Absent(_))
+    }
+
     /// Like [`Backends::unavailable_reason`], but also knows if the strategy could not be built.
     /// Internal to Locklab.
     #[doc(hidden)]
