@@ -100,6 +100,7 @@ async fn an_own_backend_is_not_called_redis() {
     assert_eq!(strategy["lock_service"], "memcached");
     assert!(!strategy["mistakes"].to_string().contains("get-then-set"), "{strategy}");
     assert!(page(&server, "/strategies").await.contains("<code>memcached</code>"));
+    assert!(page(&server, "/problems").await.contains("not monitor <code>memcached</code>"));
     assert_eq!(server.strategy("safe").await["lock_service"], "redis");
     assert!(server.strategy("mutex").await["lock_service"].is_null());
 }

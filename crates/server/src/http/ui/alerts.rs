@@ -1,6 +1,9 @@
 //! `/problems`: the active alerts, each with its fix.
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
 
 use axum::extract::State;
 use maud::{Markup, html};
@@ -86,6 +89,12 @@ fn all_clear(problems: &[Alert]) -> &'static str {
     if problems.is_empty() { "No problems" } else { "No unexpected problems" }
 }
 
+/// A sentence for each backend of a custom lock. Without a health check, it may be down unnoticed.
+fn unmonitored() -> Markup {
+    let backends: BTreeSet<_> = StrategyKey::all().filter_map(StrategyKey::own_backend).collect();
+    html! { @for backend in backends { " Locklab does not monitor " code { (backend) } "." } }
+}
+
 pub fn badge(problems: &[Alert]) -> Badge {
     let is_critical = problems.iter().any(|it| it.severity == Severity::Critical);
     Badge { count: unexpected(problems).count(), is_critical }
@@ -134,7 +143,7 @@ pub fn summary(problems: &[Alert], oversold: u64) -> Markup {
             } @else if !has_oversell {
                 p.status.right {
                     strong { "No problems" } " "
-                    span { "All backends are up, and nothing was oversold." }
+                    span { "All monitored backends are up, and nothing was oversold." (unmonitored()) }
                 }
             }
         }
@@ -146,7 +155,8 @@ pub fn list(problems: &[Alert]) -> Markup {
         div #problems {
             @if unexpected(problems).next().is_none() {
                 p.status.right {
-                    strong { (all_clear(problems)) } " " span { "Every check below passes." }
+                    strong { (all_clear(problems)) } " "
+                    span { "Every check below passes." (unmonitored()) }
                 }
             }
             @if !problems.is_empty() {
