@@ -201,7 +201,10 @@ fn latency_alerts(strategy: &Strategy, counts: &Counts) -> Vec<Alert> {
         let finding = format!("a p99 lock wait between {lower} s and {upper} s");
         // The lock explains the slowest 1% only if as many purchases found it held.
         let fix = match contention >= 0.01 {
-            true => "Shorten the critical section, or reduce concurrency.",
+            true => {
+                "Purchases found the lock held. If its backend responds quickly, shorten the \
+                 critical section, or reduce concurrency."
+            }
             false => {
                 "Under 1% of purchases found the lock held. Check the latency of the backend, its \
                  connection pool, and the scheduler wait."
