@@ -170,7 +170,11 @@ async fn a_dropped_purchase_leaves_no_lock() {
         // With several nodes, the number of polls varies: the write may be stepped over.
         for _ in 0..ROUNDS_MAX {
             let dropped = harness.at_every_await(async |product, polls| {
-                shop.reset(&product, 1, Some(harness.strategy.stand_in())).await.unwrap();
+                shop.reset(&product, 2, Some(harness.strategy.stand_in())).await.unwrap();
+                // The last drop may have closed an SQL connection. A new one must prepare its
+                // statements, which would shift the await points.
+                let warm_up = harness.order(&product);
+                shop.execute(&ExtendedOrder::borrowed(harness.strategy, &warm_up)).await;
                 let order = Order { delay: Duration::from_millis(5), ..harness.order(&product) };
                 drop_after(polls, shop.execute(&ExtendedOrder::borrowed(harness.strategy, &order)))
                     .await
@@ -181,7 +185,7 @@ async fn a_dropped_purchase_leaves_no_lock() {
             }
         }
         let writing = harness.orphans("write_unknown");
-        assert!(writing >= 1, "it was dropped while it wrote, too");
+        assert!(writing >= 1, "{} was never dropped during its write", harness.strategy.row().name);
         harness.flush().await;
         let mut leaked = 0;
         for product in products {
