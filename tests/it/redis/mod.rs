@@ -4,6 +4,7 @@ mod access_denied;
 mod cluster;
 mod cluster_resharding;
 mod cluster_tls_and_users;
+mod connection_pool;
 mod managed_services;
 mod outage;
 mod prefix;

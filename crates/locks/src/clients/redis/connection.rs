@@ -142,17 +142,19 @@ impl RedisClient {
             match checked_out {
                 Ok(conn) => Ok(conn),
                 Err(RunError::User(error)) => Err(self.client_state.unavailable(error)),
-                Err(RunError::TimedOut) => Err(self.pool_timeout_error(pool.is_full())),
+                Err(RunError::TimedOut) => {
+                    Err(self.pool_timeout_error(pool.was_full_since(started)))
+                }
             }
         })
     }
 
-    /// Why a pool has lent no connection in time. `is_full`: it may make no further ones.
-    fn pool_timeout_error(&self, is_full: bool) -> BackendError {
+    /// Why a pool has lent no connection in time. `was_full`: at any time during the wait.
+    fn pool_timeout_error(&self, was_full: bool) -> BackendError {
         if let Some(reason) = self.manager.refusal() {
             return self.client_state.unavailable(&*reason);
         }
-        if self.health.is_up() && !is_full {
+        if self.health.is_up() && !was_full {
             if let Some(error) = file_limit::error(self.name()) {
                 self.client_state.metrics.pool_timeouts.increment(1);
                 return error;

@@ -9,7 +9,11 @@ use std::{
 };
 
 use bb8_redis::bb8::{Pool, PooledConnection, RunError};
-use tokio::sync::{OwnedSemaphorePermit, Semaphore};
+use parking_lot::Mutex;
+use tokio::{
+    sync::{OwnedSemaphorePermit, Semaphore},
+    time::Instant,
+};
 
 use super::{connector::RedisConnection, handshake::ConnectError, pool::ConnectionManager};
 use crate::wait::pacing;
@@ -25,26 +29,40 @@ pub(super) struct ConnectionPool {
     /// How many connections new purchases may use.
     new_work_max: u32,
     new_work: Arc<Semaphore>,
+    /// When a checkout last saw that many connections in use.
+    exhausted_at: Mutex<Option<Instant>>,
 }
 
 impl ConnectionPool {
     pub(super) fn new(manager: &ConnectionManager, size: u32) -> Self {
         let new_work_max = size.max(1) - size / RESERVE_DIVISOR;
         let new_work = Arc::new(Semaphore::new(new_work_max as usize));
-        Self { inner: manager.pool(size), new_work_max, new_work }
+        Self { inner: manager.pool(size), new_work_max, new_work, exhausted_at: Mutex::default() }
     }
 
     pub(super) async fn check_out(&self) -> Result<PooledRedisConnection, RunError<ConnectError>> {
+        self.record_exhaustion();
         let permit = match pacing::is_new_work() {
             true => Arc::clone(&self.new_work).acquire_owned().await.ok(),
             false => None,
         };
-        Ok(Box::new(Checkout { connection: self.inner.get_owned().await?, _permit: permit }))
+        let connection = self.inner.get_owned().await?;
+        self.record_exhaustion();
+        Ok(Box::new(Checkout { connection, _permit: permit }))
     }
 
-    /// Whether a caller may have waited for other callers, and not for the server.
-    pub(super) fn is_full(&self) -> bool {
+    fn record_exhaustion(&self) {
+        let state = self.inner.state();
+        if state.connections >= self.new_work_max + state.idle_connections {
+            *self.exhausted_at.lock() = Some(Instant::now());
+        }
+    }
+
+    /// Whether a caller may have waited for other callers, and not for the server. The current size
+    /// does not tell, because a full pool shrinks while it replaces a connection.
+    pub(super) fn was_full_since(&self, started: Instant) -> bool {
         self.inner.state().connections >= self.new_work_max
+            || self.exhausted_at.lock().is_some_and(|at| at >= started)
     }
 }
 
