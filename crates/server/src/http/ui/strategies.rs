@@ -86,8 +86,8 @@ pub fn page(shop: &Shop, backends: &Backends, requires_token: bool) -> Page {
             p.note {
                 "The tables show purchases per second. On a hot key, all clients buy the same \
                  product; uncontended, each buys a different one. Latency is measured with a single \
-                 client. Compare only strategies with the same data store, whose cost outweighs the \
-                 lock's. These figures exclude your application's own work. "
+                 client. Compare only strategies with the same data store, because the figures \
+                 include its cost. They exclude your application's own work. "
                 "The " a href="/docs/benchmarks.md" { "benchmarks" } " were run on "
                 (measured.place.replacen(": ", ", with ", 1)) "."
             }
