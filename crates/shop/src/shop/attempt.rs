@@ -5,7 +5,7 @@ use tokio::time::Instant;
 
 use super::{
     attempt_limit, fifo::TransferableLease, lock_scope, locked_purchase::LockedPurchase,
-    metrics::Attempted,
+    metrics::Attempted, wait_observer::WaitObserver,
 };
 use crate::{
     order::{
@@ -101,11 +101,8 @@ impl<'a> LockRequest<'a> {
         // An attempt that has a permit must not wait, so it joins the queue in a second pass.
         let mut may_queue = admitted.as_ref().is_none_or(|it| it.permit.is_none());
         // An attempt that does not queue returns its connection at once.
-        let on_connected = || {
-            if is_self_limited {
-                observer.set_connected();
-            }
-        };
+        let queue_observer = is_self_limited.then_some(observer);
+        let on_connected = move || queue_observer.map_or((), WaitObserver::set_connected);
         let acquired = loop {
             let queue_limit = limit.filter(|_| may_queue);
             let acquired = manager
@@ -118,7 +115,7 @@ impl<'a> LockRequest<'a> {
             if !matches!(acquired, Ok(Acquired::Busy | Acquired::Outvoted { .. })) {
                 break acquired;
             }
-            if queue_limit.is_some_and(|limit| limit.gone.is_cancelled()) {
+            if may_queue && limit.is_some_and(|limit| limit.gone.is_cancelled()) {
                 // A disconnect has ended the wait, which says nothing about the lock.
                 return Ok(None);
             }
