@@ -105,7 +105,7 @@ fn is_oversell(alert: &Alert) -> bool {
 }
 
 /// Such an oversell may be a lesson, or a bug in a custom lock. The counters cannot tell.
-fn is_race_of_safe_strategy(alert: &Alert) -> bool {
+pub(super) fn is_race_of_safe_strategy(alert: &Alert) -> bool {
     alert.severity == Severity::Expected && alert.alert == "Oversold"
 }
 
