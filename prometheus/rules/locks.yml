@@ -141,7 +141,7 @@ groups:
           summary: 'High contention on {{ $labels.lock }}'
           description: >-
             {{ $value | humanizePercentage }} of purchases with lock={{ $labels.lock }} found the lock held, or
-            waited behind another purchase, in the last minute. More clients will not sell more.
+            waited behind another purchase, in the last minute.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#highcontention
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 

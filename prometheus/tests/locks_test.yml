@@ -145,7 +145,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
               summary: 'High contention on safe'
-              description: '94.74% of purchases with lock=safe found the lock held, or waited behind another purchase, in the last minute. More clients will not sell more.'
+              description: '94.74% of purchases with lock=safe found the lock held, or waited behind another purchase, in the last minute.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#highcontention'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 115s
@@ -154,7 +154,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
               summary: 'High contention on safe'
-              description: '94.74% of purchases with lock=safe found the lock held, or waited behind another purchase, in the last minute. More clients will not sell more.'
+              description: '94.74% of purchases with lock=safe found the lock held, or waited behind another purchase, in the last minute.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#highcontention'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - {eval_time: 130s, alertname: HighContention}
@@ -237,7 +237,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
               summary: 'High contention on safe'
-              description: '95% of purchases with lock=safe found the lock held, or waited behind another purchase, in the last minute. More clients will not sell more.'
+              description: '95% of purchases with lock=safe found the lock held, or waited behind another purchase, in the last minute.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#highcontention'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 60s
@@ -246,7 +246,7 @@ tests:
           - exp_labels: {severity: warning, job: locklab, lock: safe}
             exp_annotations:
               summary: 'High contention on safe'
-              description: '95% of purchases with lock=safe found the lock held, or waited behind another purchase, in the last minute. More clients will not sell more.'
+              description: '95% of purchases with lock=safe found the lock held, or waited behind another purchase, in the last minute.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#highcontention'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
 

@@ -602,7 +602,7 @@ spec:
             summary: 'High contention on {{ $labels.lock }}'
             description: >-
               {{ $value | humanizePercentage }} of purchases with lock={{ $labels.lock }} found the lock held, or
-              waited behind another purchase, in the last minute. More clients will not sell more.
+              waited behind another purchase, in the last minute.
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#highcontention
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 

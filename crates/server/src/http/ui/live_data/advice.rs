@@ -49,20 +49,20 @@ pub fn expiry(strategy: &Strategy) -> &'static str {
     }
 }
 
-/// The fix for a lock that is nearly always held. No retry policy changes that.
+/// The fix for a lock that most purchases find held. No retry policy changes that.
 pub fn contention(strategy: &Strategy) -> &'static str {
     match strategy.store {
         Store::Redis => {
-            "More clients will not sell more. Shorten the critical section, spread the load \
-             over more products, or use `lock=atomic`, which needs no lock."
+            "Shorten the critical section, spread the load over more products, or use \
+             `lock=atomic`, which needs no lock."
         }
         Store::Postgres => {
-            "More clients will not sell more. Shorten the critical section, spread the load \
-             over more products, or use `lock=postgres-atomic`, which needs no separate lock."
+            "Shorten the critical section, spread the load over more products, or use \
+             `lock=postgres-atomic`, which needs no separate lock."
         }
         Store::MySql => {
-            "More clients will not sell more. Shorten the critical section, spread the load \
-             over more products, or use `lock=mysql-atomic`, which needs no separate lock."
+            "Shorten the critical section, spread the load over more products, or use \
+             `lock=mysql-atomic`, which needs no separate lock."
         }
     }
 }
