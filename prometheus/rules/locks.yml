@@ -177,11 +177,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'Retries on {{ $labels.lock }} doubled under the same load'
+          summary: 'Retries on {{ $labels.lock }} doubled'
           description: >-
             Requests with lock={{ $labels.lock }} and retry={{ $labels.retry }} averaged {{ printf "%.1f" $value }}
-            retries in the last minute. That is more than twice the average of the previous ten minutes, at a
-            similar request rate.
+            retries in the last minute. That is more than twice the average of the previous ten minutes, while the
+            request rate less than doubled.
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#retrypatternchanged
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 

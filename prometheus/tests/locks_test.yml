@@ -312,8 +312,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, lock: safe, retry: jitter}
             exp_annotations:
-              summary: 'Retries on safe doubled under the same load'
-              description: 'Requests with lock=safe and retry=jitter averaged 2.5 retries in the last minute. That is more than twice the average of the previous ten minutes, at a similar request rate.'
+              summary: 'Retries on safe doubled'
+              description: 'Requests with lock=safe and retry=jitter averaged 2.5 retries in the last minute. That is more than twice the average of the previous ten minutes, while the request rate less than doubled.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#retrypatternchanged'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - eval_time: 1000s
@@ -321,8 +321,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, lock: safe, retry: jitter}
             exp_annotations:
-              summary: 'Retries on safe doubled under the same load'
-              description: 'Requests with lock=safe and retry=jitter averaged 2.5 retries in the last minute. That is more than twice the average of the previous ten minutes, at a similar request rate.'
+              summary: 'Retries on safe doubled'
+              description: 'Requests with lock=safe and retry=jitter averaged 2.5 retries in the last minute. That is more than twice the average of the previous ten minutes, while the request rate less than doubled.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#retrypatternchanged'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
 
@@ -337,8 +337,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, lock: safe, retry: jitter}
             exp_annotations:
-              summary: 'Retries on safe doubled under the same load'
-              description: 'Requests with lock=safe and retry=jitter averaged 2.5 retries in the last minute. That is more than twice the average of the previous ten minutes, at a similar request rate.'
+              summary: 'Retries on safe doubled'
+              description: 'Requests with lock=safe and retry=jitter averaged 2.5 retries in the last minute. That is more than twice the average of the previous ten minutes, while the request rate less than doubled.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#retrypatternchanged'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
       - {eval_time: 1080s, alertname: RetryPatternChanged}
@@ -387,8 +387,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, lock: safe, retry: jitter}
             exp_annotations:
-              summary: 'Retries on safe doubled under the same load'
-              description: 'Requests with lock=safe and retry=jitter averaged 2.5 retries in the last minute. That is more than twice the average of the previous ten minutes, at a similar request rate.'
+              summary: 'Retries on safe doubled'
+              description: 'Requests with lock=safe and retry=jitter averaged 2.5 retries in the last minute. That is more than twice the average of the previous ten minutes, while the request rate less than doubled.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#retrypatternchanged'
               dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=safe'
 
