@@ -182,7 +182,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, backend: redis}
             exp_annotations:
-              summary: 'The redis connection pool is saturated'
+              summary: 'Requests wait long for a redis connection'
               description: 'The p99 wait for a redis connection was above 100ms and at most 250ms in the last minute.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#poolsaturated'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'
@@ -191,7 +191,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: locklab, backend: redis}
             exp_annotations:
-              summary: 'The redis connection pool is saturated'
+              summary: 'Requests wait long for a redis connection'
               description: 'The p99 wait for a redis connection was above 100ms and at most 250ms in the last minute.'
               runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#poolsaturated'
               dashboard: 'http://127.0.0.1:3000/d/locklab-backends'

@@ -118,7 +118,7 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'The {{ $labels.backend }} connection pool is saturated'
+            summary: 'Requests wait long for a {{ $labels.backend }} connection'
             description: >-
               The p99 wait for a {{ $labels.backend }} connection was above 100ms and at most
               {{ $value | humanizeDuration }} in the last minute.
