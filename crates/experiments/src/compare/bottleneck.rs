@@ -75,6 +75,8 @@ pub enum Bottleneck {
     Generator,
     /// The pool with this flag.
     Pool(&'static str),
+    /// A pool whose connections may all be waiting for a row, which an atomic update does not report.
+    PoolOrRow,
     MaxInFlight,
 }
 
@@ -92,6 +94,7 @@ pub struct Evidence {
     pub cpu_share: f64,
     /// The flag of the busiest pool, and its mean number of waiters.
     pub pool: (&'static str, f64),
+    pub is_atomic_sql: bool,
     pub lag_mean_ms: f64,
     pub work_ms: f64,
     pub lag_p99_ms: f64,
@@ -109,12 +112,14 @@ impl Evidence {
         let is_lock_saturated = self.lock_demand >= 1.0 && self.lock_utilisation >= 0.5;
         let is_late = self.lag_p99_ms >= LAG_MIN_MS.max(self.latency_p99_ms / 2.0);
         let is_starved = self.lag_mean_ms >= MEAN_LAG_MIN_MS.max(self.work_ms / 4.0 / WAKEUPS);
+        let pool =
+            if self.is_atomic_sql { Bottleneck::PoolOrRow } else { Bottleneck::Pool(self.pool.0) };
         let causes = [
             (is_lock_saturated, Bottleneck::Lock),
             (self.optimistic_attempts >= 2.0, Bottleneck::Conflicts),
             (self.cpu_share >= CPU_SHARE_MAX, Bottleneck::Cpu),
             (is_late || is_starved, Bottleneck::Generator),
-            (self.pool.1 >= 1.0, Bottleneck::Pool(self.pool.0)),
+            (self.pool.1 >= 1.0, pool),
             (is_contended, Bottleneck::Lock),
             (self.reached_max_in_flight, Bottleneck::MaxInFlight),
         ];
@@ -134,15 +139,16 @@ impl Bottleneck {
             Self::Cpu => "this machine's CPU",
             Self::Generator => "the load generator",
             Self::Pool(_) => "a connection pool",
+            Self::PoolOrRow => "a connection pool, or a hot row",
             Self::MaxInFlight => "the limit on pending purchases",
         }
     }
 
-    /// What helps against a limit of Locklab's own. `None` for one of the strategy. `load_flag` is
-    /// the flag that sets the load.
+    /// What helps against a limit of Locklab's own. `None` if it may be one of the strategy.
+    /// `load_flag` is the flag that sets the load.
     pub fn fix(self, load_flag: &str) -> Option<String> {
         match self {
-            Self::Lock | Self::Conflicts => None,
+            Self::Lock | Self::Conflicts | Self::PoolOrRow => None,
             Self::Cpu => Some(format!("Lower {load_flag}, or use more cores")),
             Self::Generator => Some(format!("Lower {load_flag}, or use an idle machine")),
             Self::Pool(flag) => Some(format!("Raise {flag}")),
@@ -169,6 +175,7 @@ mod tests {
                 Some(Pool("--pool")),
             ),
             (Evidence { lock_demand: 2.0, lock_utilisation: 0.9, ..crowded() }, Some(Lock)),
+            (Evidence { is_atomic_sql: true, ..crowded() }, Some(PoolOrRow)),
             (Evidence { optimistic_attempts: 9.0, cpu_share: 1.0, ..crowded() }, Some(Conflicts)),
             (Evidence { lag_mean_ms: 3.0, work_ms: 30.0, ..crowded() }, Some(Generator)),
             (Evidence { lag_mean_ms: 3.0, work_ms: 500.0, ..none() }, None),

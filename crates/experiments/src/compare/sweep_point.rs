@@ -6,8 +6,12 @@ use super::{
     load::Load,
     traffic,
 };
+use locklab_locks::step::Step;
 use locklab_report::summary::Summary;
-use locklab_shop::measure::{clock::millis, sample};
+use locklab_shop::{
+    measure::{clock::millis, sample},
+    strategy::server::Store,
+};
 
 /// The largest share of clients that a strategy may turn away, and still cope.
 const TURNED_AWAY_MAX: f64 = 0.01;
@@ -55,7 +59,8 @@ impl Point {
             false => f64::NAN,
         };
         let held_share = |rate: f64| rate * fast_hold_s / f64::from(load.products);
-        let is_optimistic = cell.lock.row().heeds_retry() && !cell.lock.has_waiters();
+        let row = cell.lock.row();
+        let is_optimistic = row.heeds_retry() && !cell.lock.has_waiters();
         let pools = runs[0].traffic.usage.pool_waiters.keys();
         let pools = pools.map(|&flag| (flag, median(&|it| it.traffic.usage.pool_waiters[flag])));
         let lags = || runs.iter().filter_map(|it| it.traffic.generator_lag);
@@ -67,6 +72,7 @@ impl Point {
             lock_demand: held_share(load.rate.unwrap_or(f64::INFINITY)),
             cpu_share: median(&|it| it.traffic.usage.cpu_share),
             pool: pools.max_by(|one, other| one.1.total_cmp(&other.1)).unwrap_or_default(),
+            is_atomic_sql: row.steps.contains(&Step::Take) && row.store != Store::Redis,
             lag_mean_ms,
             work_ms,
             lag_p99_ms: lags().map(|it| it.p99_ms).fold(0.0, f64::max),
