@@ -156,9 +156,10 @@ fn success(raced: &StrategyRace<'_>) -> &'static str {
         return "Each buyer held one lock and waited for a second lock, until a lock expired. To \
             prevent the deadlock, always acquire locks in the same order.";
     }
-    if raced.scenario == "crash" && row.renews_leases && !has_mark(raced, EXPIRY) {
-        return "The holder renews its lock while it works, so the lock did not expire. The next \
-            buyer waited, and found the product sold out.";
+    let has_renewed_ttl = row.renews_leases && row.expected != Expected::ExactWhileConnected;
+    if raced.scenario == "crash" && has_renewed_ttl && !has_mark(raced, EXPIRY) {
+        return "This strategy renews its lock during long work. The lock did not expire, and the \
+            next buyer found the product sold out.";
     }
     if raced.gave_up() > 0 {
         return "Some buyers gave up with the outcome `busy`, and stock was left unsold.";
