@@ -140,7 +140,7 @@ fn row(held: &ListedLock) -> Markup {
             td data-head=(COLUMNS[2]) {
                 @match holder.ends {
                     Expiry::After(left) => { "in " (seconds(left)) },
-                    Expiry::WithHolder => "when its connection closes",
+                    Expiry::WithHolder => "with its holder's session or process",
                     Expiry::Never => strong.wrong { "never (no TTL)" },
                 }
             }
