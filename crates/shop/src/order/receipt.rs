@@ -103,7 +103,10 @@ pub enum Failure {
     #[doc(alias = "Fenced")]
     Barred,
     /// The product was reset between read and write.
-    #[error("the product was reset during the purchase. To try again, send a new purchase")]
+    #[error(
+        "the product was reset during the purchase, or its reset has not finished. Send a new \
+         purchase. If that fails too, reset the product again"
+    )]
     Reset,
     /// The consumer of the queue could not serve the order, because the store rejected it.
     #[error(
