@@ -6,7 +6,7 @@ use tokio::time::Duration;
 use super::{advice, time_series::TimeSeriesStore};
 use locklab_api::scrape::{Buckets, Counts, Load};
 use locklab_report::{counted, summary::short};
-use locklab_shop::strategy::Strategy;
+use locklab_shop::strategy::{Expected, Strategy};
 
 /// The window for oversells, lost updates and TTL violations, and the window for all else.
 const LONG_WINDOW: Duration = Duration::from_secs(300);
@@ -139,7 +139,13 @@ fn safety_alerts(strategy: &Strategy, counts: &Counts) -> Vec<Alert> {
         add("LostUpdates", counts.lost_updates, lost + &facts, fix, Severity::Critical);
     } else {
         let finding = oversold + &coincidences(mistake_facts(counts));
-        let fix = "This strategy is unsafe by design, so this does not count as a problem.";
+        let fix = match strategy.expected {
+            Expected::ExactOnOneServer => {
+                "This strategy is correct only within one process. If you run just one, find the \
+                 cause in the audit on the Products page."
+            }
+            _ => "This strategy is unsafe by design, so this does not count as a problem.",
+        };
         add("UnsafeStrategyOversold", counts.oversold, finding, fix, Severity::Expected);
     }
     for (mistake, &count) in &counts.mistakes {
