@@ -282,8 +282,8 @@ impl CellSamples<'_> {
 pub fn format_number(number: f64) -> String {
     match number {
         it if !it.is_finite() => UNKNOWN.to_owned(),
-        it if it < 10.0 => format!("{it:.2}"),
-        it if it < 100.0 => format!("{it:.1}"),
+        it if it < 9.995 => format!("{it:.2}"),
+        it if it < 99.95 => format!("{it:.1}"),
         it => format!("{it:.0}"),
     }
 }
@@ -350,6 +350,11 @@ mod tests {
     fn winner_text(sold: &[(&str, &[f64])]) -> String {
         let sold = sold.iter().map(|(name, runs)| ((*name).to_owned(), runs.to_vec()));
         most(&sold.collect::<Vec<_>>()).unwrap()
+    }
+
+    #[test]
+    fn rounding_up_adds_no_digit() {
+        assert_eq!([9.99, 9.996, 99.9, 99.96].map(format_number), ["9.99", "10.0", "99.9", "100"]);
     }
 
     #[test]
