@@ -22,7 +22,7 @@ import { runOptions } from './lib/run.js';
 import { requireStrategy } from './lib/strategies.js';
 import { summaryOfOne } from './lib/summary.js';
 import { counted } from './lib/text.js';
-import { salesUnderLoadOf } from './lib/verdicts.js';
+import { NO_RECOVERY, salesUnderLoadOf } from './lib/verdicts.js';
 
 const LOCK = text('LOCK', 'safe');
 const VUS = wholeNumber('VUS', 5, 1, 10000);
@@ -120,9 +120,10 @@ export function handleSummary(data) {
     product: data.setup_data?.product,
     facts,
     passed: () => `no confirmed sale was lost across an outage; ${salesUnderLoadOf(data.metrics)}`,
-    failed: (reasons) => (
-      isLost ? `the store lost the product and ${counted(facts.sales_gone, 'confirmed sale')}` : reasons
-    ),
+    failed: (reasons) => {
+      if (isLost) return `the store lost the product and ${counted(facts.sales_gone, 'confirmed sale')}`;
+      return hadOutage ? reasons : reasons.replace(NO_RECOVERY, 'no purchase met an outage');
+    },
     more: [
       [],
       ['sales lost', facts.sales_gone, 'confirmed to a client, but missing afterwards'],

@@ -8,6 +8,7 @@ import { flagLoad, secondsOf } from './load-flags.js';
 import { isShare } from './run.js';
 import { NOTHING_JUDGED, NOTHING_MEASURED, cellOf, counted, ms, percent } from './text.js';
 
+export const NO_RECOVERY = 'no client bought again after an outage';
 const REASONS_MAX = 3;
 /** An arrival-rate scenario ends with its last iteration, slightly before its duration. */
 const EARLY_END_S = 2;
@@ -43,7 +44,7 @@ const REASONS = {
   checks: (ratio) => `${percent(1 - ratio)} of checks failed`,
   ttl_violations: (n) => counted(n, 'TTL violation'),
   expiry_tested: () => 'no expiry was put to the test',
-  outages_survived: () => 'no client bought again after an outage',
+  outages_survived: () => NO_RECOVERY,
   server_memory_growth_bytes: (bytes) => `memory grew by ${cellOf(bytes / 2 ** 20)} MB`,
   server_open_fds_growth: (n) => `open files grew by ${n}`,
   vus_done: () => 'not every VU finished',
