@@ -155,8 +155,7 @@ pub fn list(problems: &[Alert]) -> Markup {
         div #problems {
             @if unexpected(problems).next().is_none() {
                 p.status.right {
-                    strong { (all_clear(problems)) } " "
-                    span { "Every check below passes." (unmonitored()) }
+                    strong { (all_clear(problems)) } " " span { "Every check below passes." }
                 }
             }
             @if !problems.is_empty() {
@@ -178,6 +177,7 @@ pub fn list(problems: &[Alert]) -> Markup {
                 ", which fail on purpose. "
                 "If you run Prometheus, you get "
                 a href="/docs/alerts.md" { "many more alerts" } "."
+                (unmonitored())
             }
         }
     }
