@@ -17,8 +17,8 @@ use tokio_util::sync::CancellationToken;
 use crate::support::{redis_monitor::Monitor, redis_server::Redis, timeouts::timeout_flags};
 
 const PRODUCT: &str = "counted";
-/// So many purchases are counted one by one. Their median leaves out those during which the server
-/// also did something else, such as asking Redis for its time.
+/// So many purchases are counted one by one. Their minimum leaves out background work, such as
+/// asking Redis for its time. On a busy machine, most purchases overlap with some.
 const PURCHASES: usize = 51;
 
 /// The most that a purchase may take under a strategy, from its request to its record in the
@@ -79,16 +79,10 @@ fn purchase_stays_within_its_budget() {
     for (lock, allocations_max, commands_max) in BUDGETS {
         let count =
             || measure(|| runtime.block_on(buy(&service, &lab, &product, lock))).count_total;
-        let mut allocations: Vec<u64> = (0..PURCHASES).map(|_| count()).collect();
-        allocations.sort_unstable();
+        let allocations = (0..PURCHASES).map(|_| count()).min().unwrap();
         let cause = "`allocation_counter::measure` says how many a part of the code makes.";
         let description = format!("allocations of a purchase under `{lock}`");
-        violations.extend(check_budget(
-            &description,
-            allocations[PURCHASES / 2],
-            allocations_max,
-            cause,
-        ));
+        violations.extend(check_budget(&description, allocations, allocations_max, cause));
 
         let commands = runtime.block_on(async {
             let mut monitor = Monitor::start(&redis).await;
