@@ -28,6 +28,40 @@ threading.Thread(target=beat, args=[db]).start()
 http.server.HTTPServer(('127.0.0.1', int(os.environ['PORT'])), Handler).serve_forever()
 ";
 
+/// Its health check sends two statements in one message, several times during each request.
+const HEALTH_CHECK: &str = "
+import http.server, os, sys, threading, time, psycopg
+def connect():
+    return psycopg.connect(os.environ['DATABASE_URL'], autocommit=True)
+def check(db):
+    while True:
+        db.execute('UPDATE counters SET n = 0 WHERE false; DELETE FROM counters WHERE false')
+        time.sleep(0.02)
+class Handler(http.server.BaseHTTPRequestHandler):
+    def do_POST(self):
+        with connect() as db, db.transaction():
+            time.sleep(0.1)
+            n = db.execute('SELECT n FROM counters ' + ' '.join(sys.argv[1:])).fetchone()[0]
+            db.execute('UPDATE counters SET n = %s', [n + 1])
+        self.send_response(204)
+        self.end_headers()
+threading.Thread(target=check, args=[connect()]).start()
+http.server.HTTPServer(('127.0.0.1', int(os.environ['PORT'])), Handler).serve_forever()
+";
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn no_statement_of_a_health_check_is_a_step() {
+    for (clause, expected) in [("", 1), ("FOR UPDATE", 0)] {
+        let file =
+            format!("{COUNTER}serve = 'python app.py {clause}'\noperations.add.request = 'POST /'");
+        let project = TempProject::new(&[("app.py", HEALTH_CHECK), ("locklab.toml", &file)]);
+        let (code, output) = project.check("--details").await;
+        assert!(code == expected && output.contains("One operation: 3 SQL statements"), "{output}");
+    }
+}
+
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]

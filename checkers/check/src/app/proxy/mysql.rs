@@ -201,7 +201,7 @@ impl Relay<'_> {
         let is_script = statement.as_ref().is_some_and(|it| it.interior == Interior::Closed)
             && command == QUERY
             && self.capabilities & MULTI_STATEMENTS != 0
-            && self.session.is_scheduled();
+            && statement.as_ref().is_some_and(|it| self.session.may_split(it));
         let script = packets::text(&request).filter(|_| is_script).and_then(|text| {
             let parts = Sql::parse(str::from_utf8(text).ok()?, Dialect::Mysql).statements()?;
             (2..=SPLIT_MAX).contains(&parts.len()).then_some(parts)

@@ -240,8 +240,8 @@ impl Relay<'_> {
         if batch.is_empty() && self.session.in_transaction() && !self.in_transaction {
             statement = statement.map(|_| Statement::implicit_commit(Interior::CheckedWrite));
         }
-        let can_split = !self.is_discarding && self.session.is_scheduled();
-        let interior = statement.as_ref().filter(|_| can_split).map(|it| it.interior);
+        let can_split = |it: &&Statement| !self.is_discarding && self.session.may_split(it);
+        let interior = statement.as_ref().filter(can_split).map(|it| it.interior);
         let is_begin = statement.as_ref().is_some_and(|it| it.kind == Kind::Begin);
         let is_script = interior == Some(Interior::Closed) && bytes.is_empty() && last[0] == b'Q';
         let script = is_script.then(|| str::from_utf8(last.get(5..last.len() - 1)?).ok()).flatten();

@@ -301,6 +301,14 @@ impl Session {
         self.slot.is_some_and(|slot| self.gate.borrow().clients[slot].is_scheduled)
     }
 
+    /// Whether a message of several statements may become a step for each. A poll is known by the
+    /// label of its whole message, so its parts would count as steps of the operation.
+    pub(crate) fn may_split(&self, message: &Statement) -> bool {
+        let is_poll = self.slot.is_some_and(Slot::is_operation)
+            && self.gate.borrow().background.contains(&message.label());
+        self.is_scheduled() && !is_poll
+    }
+
     /// Whether the scheduler wants this done to the step in progress.
     pub(crate) fn must(&self, tampering: Tampering) -> bool {
         self.inspect(|step| step.tampering == Some(tampering))
