@@ -81,7 +81,7 @@ pub(super) fn of_backends(backends: &Backends) -> Vec<Alert> {
 }
 
 fn unexpected(problems: &[Alert]) -> impl Iterator<Item = &Alert> {
-    problems.iter().filter(|it| it.severity != Severity::Expected)
+    problems.iter().filter(|it| it.severity.is_problem())
 }
 
 /// The status if no alert is unexpected.
@@ -104,11 +104,6 @@ fn is_oversell(alert: &Alert) -> bool {
     ["Oversold", "UnsafeStrategyOversold"].contains(&alert.alert)
 }
 
-/// Such an oversell may be a lesson, or a bug in a custom lock. The counters cannot tell.
-pub(super) fn is_race_of_safe_strategy(alert: &Alert) -> bool {
-    alert.severity == Severity::Expected && alert.alert == "Oversold"
-}
-
 /// The banners of the Live page: every oversell, which add up to `oversold` units, and then the most
 /// serious other alert.
 pub fn summary(problems: &[Alert], oversold: u64) -> Markup {
@@ -118,7 +113,7 @@ pub fn summary(problems: &[Alert], oversold: u64) -> Markup {
     let sentence = |alert: &Alert| {
         html! {
             @match alert.severity {
-                _ if is_race_of_safe_strategy(alert) => {}
+                Severity::PossiblyExpected => {}
                 Severity::Expected => "As intended, ",
                 severity => { (label(severity).1) ": " }
             }
@@ -188,6 +183,7 @@ fn label(severity: Severity) -> (&'static str, &'static str) {
     match severity {
         Severity::Critical => ("wrong", "Critical"),
         Severity::Warning => ("not-passed", "Warning"),
+        Severity::PossiblyExpected => ("seen", "Possibly expected"),
         Severity::Expected => ("seen", "Expected"),
     }
 }
@@ -199,7 +195,6 @@ fn runbook(alert: &str) -> String {
 fn item(firing: &Alert) -> Markup {
     let Alert { alert, what, fix, severity } = firing;
     let (class, word) = label(*severity);
-    let word = if is_race_of_safe_strategy(firing) { "Race" } else { word };
     html! {
         li.panel {
             span.pill.(class) { (word) } " " strong { (prose(what)) }
@@ -268,11 +263,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_an_unsafe_strategy_oversells_as_intended() {
-        for (alert, is_intended) in [("UnsafeStrategyOversold", true), ("Oversold", false)] {
-            let race = Alert { alert, what: String::new(), fix: "", severity: Severity::Expected };
-            assert_eq!(item(&race).into_string().contains("Expected"), is_intended);
-            assert_eq!(summary(&[race], 1).into_string().contains("As intended"), is_intended);
+    fn only_an_expected_oversell_is_called_intended() {
+        for (severity, is_intended) in
+            [(Severity::Expected, true), (Severity::PossiblyExpected, false)]
+        {
+            let alerts = [Alert { alert: "Oversold", what: String::new(), fix: "", severity }];
+            assert_eq!(item(&alerts[0]).into_string().contains("Expected"), is_intended);
+            assert_eq!(summary(&alerts, 1).into_string().contains("As intended"), is_intended);
+            assert_eq!(badge(&alerts).count, 0);
         }
     }
 }

@@ -172,9 +172,9 @@ fn now(series_store: &TimeSeriesStore) -> Markup {
     let closed = if open.is_empty() { "Closed".to_owned() } else { open.join(", ") };
     let rate = if rate < 1e3 { short(rate) } else { ui::format_thousands(rate) };
     let active = firing_alerts(series_store);
-    let is_in_doubt = active.iter().any(alerts::is_race_of_safe_strategy);
+    let is_in_doubt = active.iter().any(|it| it.severity == Severity::PossiblyExpected);
     let fault = |name: &'static str, count: f64, alert: &str| {
-        let fires = active.iter().any(|it| it.alert == alert && it.severity != Severity::Expected);
+        let fires = active.iter().any(|it| it.alert == alert && it.severity.is_problem());
         (name, ui::format_thousands(count), count == 0.0, count > 0.0 && !fires && !is_in_doubt)
     };
     let scheduler_wait = series_store.load(SHORT_WINDOW).scheduler_wait.mean();

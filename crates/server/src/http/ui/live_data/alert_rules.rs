@@ -55,8 +55,24 @@ pub enum Severity {
     Critical,
     /// Something is slow, or may fail soon.
     Warning,
-    /// An unsafe strategy or a race oversold on purpose.
+    /// An oversell that is either a lesson or a bug. The counters cannot tell which.
+    PossiblyExpected,
+    /// A strategy that is unsafe by design oversold.
     Expected,
+}
+
+impl Severity {
+    pub fn is_problem(self) -> bool {
+        self <= Self::Warning
+    }
+
+    /// Of an oversell that is not a problem.
+    fn of_tolerated_oversell(strategy: &Strategy) -> Self {
+        match strategy.expected {
+            Expected::Oversells | Expected::OversellsOrSticks => Self::Expected,
+            _ => Self::PossiblyExpected,
+        }
+    }
 }
 
 /// Races provoke failures on purpose, so their samples raise no real alarm.
@@ -84,7 +100,7 @@ pub fn firing_alerts(series_store: &TimeSeriesStore) -> Vec<Alert> {
         ),
         fix: "Races can fail on purpose, so this does not count as a problem. The race's page \
               says whether the oversell was expected.",
-        severity: Severity::Expected,
+        severity: Severity::of_tolerated_oversell(id.row()),
     });
     // Saturation comes before the latency alerts, because it can cause them.
     let totals = series_store.totals(SHORT_WINDOW);
@@ -139,6 +155,7 @@ fn safety_alerts(strategy: &Strategy, counts: &Counts) -> Vec<Alert> {
         add("LostUpdates", counts.lost_updates, lost + &facts, fix, Severity::Critical);
     } else {
         let finding = oversold + &coincidences(mistake_facts(counts));
+        let severity = Severity::of_tolerated_oversell(strategy);
         let fix = match strategy.expected {
             Expected::ExactOnOneServer => {
                 "This strategy is correct only within one process. If you run just one, find the \
@@ -146,7 +163,7 @@ fn safety_alerts(strategy: &Strategy, counts: &Counts) -> Vec<Alert> {
             }
             _ => "This strategy is unsafe by design, so this does not count as a problem.",
         };
-        add("UnsafeStrategyOversold", counts.oversold, finding, fix, Severity::Expected);
+        add("UnsafeStrategyOversold", counts.oversold, finding, fix, severity);
     }
     for (mistake, &count) in &counts.mistakes {
         let finding = format!(

@@ -91,6 +91,9 @@ fn only_a_violated_guarantee_is_critical() {
     let broken = ["Oversold", "LostUpdates"].map(|alert| (alert, Severity::Critical));
     assert_eq!(alerts_for(StrategyId::Safe), broken);
     assert_eq!(alerts_for(StrategyId::None), [("UnsafeStrategyOversold", Severity::Expected)]);
+    // The counters do not show how many processes sell.
+    let in_doubt = [("UnsafeStrategyOversold", Severity::PossiblyExpected)];
+    assert_eq!(alerts_for(StrategyId::Mutex), in_doubt);
 }
 
 #[test]
