@@ -60,11 +60,16 @@ pub struct Receipt {
     pub failure: Option<Failure>,
 }
 
+/// Empty for a crash, whose message names its step.
+fn step_prefix(step: Step, error: &BackendError) -> String {
+    if error.is_crash() { String::new() } else { format!("at the {} step, ", step.name()) }
+}
+
 /// Why an order failed.
 #[derive(Debug, thiserror::Error)]
 pub enum Failure {
     /// A backend failed at a step.
-    #[error("at the {} step, {error}", .step.name())]
+    #[error("{}{error}", step_prefix(*.step, .error))]
     Backend {
         /// The step that failed.
         step: Step,
@@ -281,3 +286,15 @@ impl Receipt {
 
 #[doc(hidden)]
 pub use crate::compat::at;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_crash_names_its_step_once() {
+        let step = Step::Read;
+        let crash = Failure::Backend { step, error: BackendError::Crashed { step } };
+        assert_eq!(crash.to_string(), "an injected fault simulated a crash at the read step");
+    }
+}
