@@ -94,3 +94,19 @@ async fn a_refusal_of_the_default_port_does_not_lead_to_the_real_redis() {
     assert!(code == 2 && output.contains("pass --redis-port 6379"), "{output}");
     assert!(!output.contains("--allow-port"), "{output}");
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_check_with_an_uncommon_read_command_is_diagnosed() {
+    let claim = "import os, sys, redis
+store = redis.Redis.from_url(os.environ['REDIS_URL'])
+if store.execute_command(sys.argv[1], 'claim') in (None, 0):
+    store.set('claim', 1)
+    store.incr('winners')";
+    let project = TempProject::new(&[("claim.py", claim)]);
+    for read in ["DUMP", "TOUCH"] {
+        let (code, output) = project.check(&format!("--db redis -- python claim.py {read}")).await;
+        assert!(code == 1 && output.contains("Check-then-act"), "{output}");
+    }
+}
