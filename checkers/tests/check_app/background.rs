@@ -30,19 +30,26 @@ http.server.HTTPServer(('127.0.0.1', int(os.environ['PORT'])), Handler).serve_fo
 
 /// Its health check sends two statements in one message, several times during each request.
 const HEALTH_CHECK: &str = "
-import http.server, os, sys, threading, time, psycopg
+import http.server, os, sys, threading, time, psycopg, pymysql
 def connect():
-    return psycopg.connect(os.environ['DATABASE_URL'], autocommit=True)
+    if os.environ['DB_CONNECTION'] != 'mysql':
+        return psycopg.connect(os.environ['DATABASE_URL'], autocommit=True)
+    login = {key: os.environ['DB_' + key.upper()] for key in ['host', 'user', 'password', 'database']}
+    flag = pymysql.constants.CLIENT.MULTI_STATEMENTS
+    return pymysql.connect(port=int(os.environ['DB_PORT']), autocommit=True, client_flag=flag, **login)
 def check(db):
     while True:
-        db.execute('UPDATE counters SET n = 0 WHERE false; DELETE FROM counters WHERE false')
+        with db.cursor() as cursor:
+            cursor.execute('UPDATE counters SET n = 0 WHERE false; DELETE FROM counters WHERE false')
         time.sleep(0.02)
 class Handler(http.server.BaseHTTPRequestHandler):
     def do_POST(self):
-        with connect() as db, db.transaction():
+        with connect() as db, db.cursor() as cursor:
+            cursor.execute('BEGIN')
             time.sleep(0.1)
-            n = db.execute('SELECT n FROM counters ' + ' '.join(sys.argv[1:])).fetchone()[0]
-            db.execute('UPDATE counters SET n = %s', [n + 1])
+            cursor.execute('SELECT n FROM counters ' + ' '.join(sys.argv[1:]))
+            cursor.execute('UPDATE counters SET n = %s', [cursor.fetchone()[0] + 1])
+            cursor.execute('COMMIT')
         self.send_response(204)
         self.end_headers()
 threading.Thread(target=check, args=[connect()]).start()
@@ -53,9 +60,15 @@ http.server.HTTPServer(('127.0.0.1', int(os.environ['PORT'])), Handler).serve_fo
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn no_statement_of_a_health_check_is_a_step() {
-    for (clause, expected) in [("", 1), ("FOR UPDATE", 0)] {
+    let mysql = r#"db = "mysql"
+        setup = """mariadb --no-defaults --skip-ssl -h $DB_HOST -u $DB_USER $DB_NAME \
+            -e 'CREATE TABLE counters AS SELECT 0 AS n'"""
+        "#;
+    for (setup, clause, expected) in
+        [(COUNTER, "", 1), (COUNTER, "FOR UPDATE", 0), (mysql, "FOR UPDATE", 0)]
+    {
         let file =
-            format!("{COUNTER}serve = 'python app.py {clause}'\noperations.add.request = 'POST /'");
+            format!("{setup}serve = 'python app.py {clause}'\noperations.add.request = 'POST /'");
         let project = TempProject::new(&[("app.py", HEALTH_CHECK), ("locklab.toml", &file)]);
         let (code, output) = project.check("--details").await;
         assert!(code == expected && output.contains("One operation: 3 SQL statements"), "{output}");
