@@ -282,8 +282,9 @@ async fn a_commit_without_a_reply_is_unknown() {
         let lock = row.name;
         let step = if row.steps.contains(&Step::Take) { "take" } else { "write" };
         let (flag, url) = match row.store {
-            Store::MySql => ("--mysql-url", &backends.mysql.url),
-            _ => ("--postgres-url", &backends.postgres.url),
+            // The proxy cannot read TLS, which MySQL offers by default.
+            Store::MySql => ("--mysql-url", format!("{}?ssl-mode=DISABLED", backends.mysql.url)),
+            _ => ("--postgres-url", backends.postgres.url.clone()),
         };
         // As it goes over the wire, where READ COMMITTED is no COMMIT.
         let is_lock_free = !row.has_lock() && !row.locks_rows();

@@ -308,10 +308,7 @@ async fn a_wait_below_one_second_is_not_rounded_down() {
 async fn a_wait_below_one_second_is_not_rounded_up() {
     let admin = SqlAdmin::mysql().await;
     let _stranger = admin.foreign_session("p").await;
-    let mut mysql = admin.backends.mysql.clone();
-    // The proxy cannot read TLS, which MySQL offers by default.
-    mysql.url += "?ssl-mode=DISABLED";
-    let database = Database::MySql(mysql);
+    let database = Database::MySql(admin.backends.mysql.clone());
     let proxy = Proxy::start(database.address()).await;
     let mut session = database.open(&proxy).await.locks.session_soon().await.unwrap();
     proxy.hold_at(", 0), NULL)");

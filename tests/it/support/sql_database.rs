@@ -84,7 +84,8 @@ impl Database {
                 postgres.open(metrics).await
             }
             Self::MySql(mut mysql) => {
-                mysql.url = url;
+                // The proxy cannot read TLS, which MySQL offers by default.
+                mysql.url = url + "?ssl-mode=DISABLED";
                 mysql.open(metrics).await
             }
         };
