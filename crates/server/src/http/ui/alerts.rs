@@ -183,7 +183,7 @@ fn label(severity: Severity) -> (&'static str, &'static str) {
     match severity {
         Severity::Critical => ("wrong", "Critical"),
         Severity::Warning => ("not-passed", "Warning"),
-        Severity::PossiblyExpected => ("seen", "Possibly expected"),
+        Severity::PossiblyExpected => ("seen", "Review"),
         Severity::Expected => ("seen", "Expected"),
     }
 }
