@@ -37,7 +37,7 @@ struct Terminal {
     child: Child,
     keyboard: File,
     device: OwnedFd,
-    set_viewport: Arc<Mutex<Vec<u8>>>,
+    screen: Arc<Mutex<Vec<u8>>>,
 }
 
 impl Terminal {
@@ -63,7 +63,7 @@ impl Terminal {
                 screen_buffer.lock().extend(&bytes[..count]);
             }
         });
-        Self { child, keyboard, device: pty.slave, set_viewport: screen }
+        Self { child, keyboard, device: pty.slave, screen }
     }
 
     fn is_raw(&self) -> bool {
@@ -73,21 +73,20 @@ impl Terminal {
 
     /// Types `keys` once the program shows `prompt` and reads the keyboard.
     async fn answer(&mut self, prompt: &str, keys: &str) {
-        until(prompt, async || text(&self.set_viewport.lock()).contains(prompt) && self.is_raw())
-            .await;
+        until(prompt, async || text(&self.screen.lock()).contains(prompt) && self.is_raw()).await;
         self.keyboard.write_all(keys.as_bytes()).unwrap();
     }
 
     async fn shows(&self, part: &str) {
-        until(part, async || text(&self.set_viewport.lock()).contains(part)).await;
+        until(part, async || text(&self.screen.lock()).contains(part)).await;
     }
 
     /// The exit code, and everything that the program has written.
     async fn finish(&mut self) -> (Option<i32>, String) {
         let status = timeout(Duration::from_secs(120), self.child.wait()).await.unwrap().unwrap();
         File::from(self.device.try_clone().unwrap()).write_all(b"\0").unwrap();
-        until("the output is read", async || self.set_viewport.lock().ends_with(b"\0")).await;
-        (status.code(), text(&self.set_viewport.lock()).replace('\0', ""))
+        until("the output is read", async || self.screen.lock().ends_with(b"\0")).await;
+        (status.code(), text(&self.screen.lock()).replace('\0', ""))
     }
 }
 
@@ -110,7 +109,7 @@ async fn every_interrupted_prompt_restores_the_terminal() {
             until("it reads a key", async || terminal.is_raw()).await;
             terminal.keyboard.write_all(keys.as_bytes()).unwrap();
             until(question, async || {
-                text(&terminal.set_viewport.lock()).contains(question) && terminal.is_raw()
+                text(&terminal.screen.lock()).contains(question) && terminal.is_raw()
             })
             .await;
             let pid = Pid::from_raw(terminal.child.id().unwrap().try_into().unwrap());
