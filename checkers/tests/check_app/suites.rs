@@ -77,6 +77,16 @@ async fn a_suite_may_empty_every_schema_and_end_every_session() {
     }
 }
 
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_suite_may_end_sessions_during_a_request() {
+    let suite = "like_while_ending_sessions /empty_and_disconnect";
+    let result = record("--db postgres", "migrate seed", suite).await;
+    assert_races(&result, &["/like_slowly"]);
+    assert!(result.1.contains("POST /empty_and_disconnect: it resets"), "{}", result.1);
+}
+
 async fn migrates(flags: &str) {
     let suite =
         "migrate seed /like /rename_column /star recreate_database /migrate seed /buy drop_tables";

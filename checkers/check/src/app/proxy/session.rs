@@ -160,7 +160,7 @@ impl Session {
             self.gate.update_direct(|direct| direct.needs_exclusive_database = true);
         }
         let Some(slot) = self.slot else {
-            self.await_direct_turn(statement.kind).await;
+            self.await_direct_turn(&statement).await;
             return Ok(());
         };
         if statement.is_pool_reset {
@@ -240,8 +240,12 @@ impl Session {
     }
 
     /// Holds a write of a recording's client, unless the present request may be waiting for its locks.
-    async fn await_direct_turn(&mut self, kind: Kind) {
-        if kind != Kind::Write && !self.has_direct_write {
+    async fn await_direct_turn(&mut self, statement: &Statement) {
+        // PostgreSQL's `KILL` is a `SELECT`. It may hit the request's session, or Locklab's own.
+        let is_kill = ["pg_terminate_backend", "pg_cancel_backend"]
+            .iter()
+            .any(|function| statement.facts.mentions(function));
+        if statement.kind != Kind::Write && !is_kill && !self.has_direct_write {
             return;
         }
         if !mem::replace(&mut self.is_direct, true) {

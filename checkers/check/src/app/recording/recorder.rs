@@ -58,6 +58,7 @@ const OVERLAP: &str =
     "it idled for 2 s, so later requests ran beside it, and its writes may have overlapped theirs";
 const RESET: &str =
     "it resets the database, as a test suite does. To check it, make it a named operation";
+const MIGRATION: &str = "it changes the schema. To check it, make it a named operation";
 const OVERDUE: &str = "its response did not end in time. If it is only slow, raise --patience";
 
 struct Recorder<'r, 'a> {
@@ -359,14 +360,12 @@ impl Recorder<'_, '_> {
         steps: &[Step],
         has_job: bool,
     ) -> Fallible<Result<Vec<Change>, String>> {
-        if self.testbed.probe_logs().await {
-            return Ok(Err(RESET.to_owned()));
-        }
+        self.testbed.probe_logs().await;
         let bypass = self.testbed.gate().borrow().direct.bypass;
         if bypass > Bypass::None && self.testbed.was_migrated().await? {
-            return Ok(Err(
-                "it changes the schema. To check it, make it a named operation".to_owned()
-            ));
+            // The first probe fails if the request has also ended Locklab's session.
+            let is_reset = self.testbed.probe_logs().await;
+            return Ok(Err(if is_reset { RESET } else { MIGRATION }.to_owned()));
         }
         if bypass == Bypass::Certain && fixtures::empties_tables(steps) {
             return Ok(Err(RESET.to_owned()));
