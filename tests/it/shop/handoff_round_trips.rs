@@ -69,7 +69,11 @@ impl Gate {
                     Some::<Vec<u8>>(bytes) = released.recv() => to_server.write_all(&bytes).await?,
                     length = from_client.read(&mut chunk) => match length? {
                         0 => return Ok(()),
-                        length => self.submit((connection.clone(), chunk[..length].to_vec())),
+                        length => {
+                            // Otherwise, Nagle's algorithm may defer a pipelined request by a round.
+                            from_client.as_ref().set_quickack(true)?;
+                            self.submit((connection.clone(), chunk[..length].to_vec()));
+                        }
                     },
                 }
             }
