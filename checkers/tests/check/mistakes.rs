@@ -84,10 +84,19 @@ planted_after_a_wait! {
     fails_open_on_timeout: "down", "Treat a timeout";
     keeps_connection_after_timeout: "down", "close the connection";
     renews_in_seconds: "crash", "Use the same unit";
-    heartbeat_in_wrong_unit: "early-release", "in the right unit";
     renews_without_owner: "late-renewal", "first compares the token";
     renewal_steals: "late-renewal", "first compares the token";
     renewal_drops_ttl: "crash", "Keep the TTL when you renew";
+}
+
+/// Its renewal leaves 90 ms, which is longer than the next worker takes to start.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn heartbeat_in_wrong_unit() {
+    let worker = handwritten("heartbeat_in_wrong_unit", 90_000);
+    let flags = ["--only=early-release", "--patience=8s"];
+    assert_fails(&flags, &worker, "early-release", "in the right unit").await;
 }
 
 /// Semaphores of two permits. The TTL passes in real time, and leaves room for a slow machine.

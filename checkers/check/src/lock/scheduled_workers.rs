@@ -16,7 +16,7 @@ use crate::{
     },
     lock::{
         deviations::{Action, Label, Schedule, StepFacts},
-        keyspace_observer::Effect,
+        keyspace_observer::{Effect, PINNED},
         trial_run::Case,
         worker::{SAMPLE_INTERVAL, Worker},
         worker_history::{Delivery, Fault, History, Phase, ReplyKind, Step},
@@ -340,6 +340,10 @@ impl<'a, 'c> ScheduledWorkers<'a, 'c> {
         facts.reply = Some(step.reply_kind());
         facts.mutates = step.mutates();
         facts.is_lock_command = self.case.profile.is_lock_command(&step);
+        // That lease expires in real time, and the next worker must not race with it.
+        if step.cuts_ttl(&self.case.profile.keys) {
+            tokio::time::sleep(PINNED.start).await;
+        }
         let is_deletion = step.effects().iter().any(|(_, effect)| *effect == Effect::Deleted);
         if step.phase == Phase::Release && step.mutates()
             || step.phase == Phase::Work && is_deletion

@@ -203,8 +203,12 @@ impl Step {
     /// Whether this step deleted one of `keys`, or left it a TTL that ends at once. How soon Locklab
     /// looks decides which of the two it sees.
     pub(crate) fn ends(&self, keys: &[KeyId]) -> bool {
-        let mut cut = self.reply.iter().flat_map(|reply| &reply.changes.cut);
-        self.effect(keys) == Some(Effect::Deleted) || cut.any(|key| keys.contains(key))
+        self.effect(keys) == Some(Effect::Deleted) || self.cuts_ttl(keys)
+    }
+
+    /// Whether this step gave one of `keys` a TTL that is too short to be pinned.
+    pub(crate) fn cuts_ttl(&self, keys: &[KeyId]) -> bool {
+        self.reply.iter().flat_map(|reply| &reply.changes.cut).any(|key| keys.contains(key))
     }
 
     /// Whether this step stored a value in one of `keys`.
