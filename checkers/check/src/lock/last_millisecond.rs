@@ -32,7 +32,9 @@ const PRELUDE: &str = "redis.call('SELECT', ARGV[1])
       local time = redis.call('TIME')
       return time[1] * 1000 + math.floor(time[2] / 1000)
     end";
-const ARM: &str = "local at = now() + 1 redis.call('PEXPIREAT', KEYS[1], at) return at";
+/// Returns nil if the millisecond began before `PEXPIREAT`, which then deletes the key.
+const ARM: &str = "local at = now() + 1 redis.call('PEXPIREAT', KEYS[1], at)
+    return redis.call('EXISTS', KEYS[1]) == 1 and at";
 const WAIT: &str =
     "for _ = 1, 150 do if redis.call('PTTL', KEYS[1]) <= 0 then break end end return now()";
 /// A few more milliseconds are no new window: a limiter may round a TTL of 0 up.
@@ -130,4 +132,22 @@ async fn restore(
         pipeline.cmd("SELECT").arg(*db).cmd("RESTORE").arg(name).arg(*ttl).arg(dump);
     }
     pipeline.exec_async(connection).await
+}
+
+#[cfg(test)]
+mod tests {
+    use locklab_embedded::redis::{ask, start};
+
+    use super::*;
+
+    #[tokio::test]
+    async fn an_attempt_that_deletes_the_key_has_no_time() {
+        let server = start().await.unwrap();
+        for (now, expected) in [(PARKED_UNTIL - 1, Some(PARKED_UNTIL)), (1, None)] {
+            let () = ask(&server, &["SET", "calls", "1"]).await.unwrap();
+            let script = format!("local function now() return {now} end {ARM}");
+            let at: Option<i64> = ask(&server, &["EVAL", &script, "1", "calls"]).await.unwrap();
+            assert_eq!(at, expected);
+        }
+    }
 }
