@@ -31,7 +31,8 @@ async fn assert_delayed(server: &Server, lock: &str, latency: Duration) {
 #[tokio::test]
 async fn spike_reaches_every_process_is_blamed_and_ends() {
     let _cpu = reserve(Share::Core).await;
-    let server = Server::start(&["--servers=2", "--latency=20ms"]);
+    // The spike must outlast the timeout, which is otherwise just as long.
+    let server = Server::start(&["--servers=2", "--latency=20ms", "--command-timeout=5s"]);
     assert_delayed(&server, "atomic", Duration::from_millis(20)).await;
     let gauges_are = async |seconds: f64| {
         let sum = async || total(&server.get("/metrics").await.text, GAUGE);
