@@ -17,6 +17,8 @@ use locklab_shop::{outcome::Outcome, strategy_key::StrategyKey};
 
 /// The TTLs that are listed, as multiples of the 99th percentile of hold times.
 const MULTIPLES: [f64; 8] = [0.5, 0.75, 1.0, 1.5, 2.0, 3.0, 5.0, 10.0];
+/// The further multiples in each power of ten, for a tail that reaches beyond those.
+const TAIL_STEPS: [f64; 5] = [1.5, 2.0, 3.0, 5.0, 10.0];
 /// A result contradicts the prediction if its probability is below this.
 const STRICT_ALPHA: f64 = 1e-4;
 /// The label of the recommended TTL among the candidates.
@@ -135,11 +137,26 @@ impl TtlRisk {
     }
 }
 
+/// The TTLs to list, shortest first. No sample exceeds the last one.
+fn candidates(samples: &Samples) -> Vec<TtlRisk> {
+    let mut all = Vec::from(MULTIPLES.map(|multiple| TtlRisk::new(samples, multiple)));
+    let tail =
+        (1..=f64::DIGITS as i32).flat_map(|power| TAIL_STEPS.map(|it| it * 10_f64.powi(power)));
+    for multiple in tail {
+        if all.last().is_some_and(|it| it.longer.k == 0) {
+            break;
+        }
+        all.push(TtlRisk::new(samples, multiple));
+    }
+    all
+}
+
 /// Lists how often each TTL would be exceeded, and chooses the shortest within the risk. Returns
 /// the conclusion, and the TTL if there is one.
 pub fn risks(samples: &Samples) -> (Part, String, Option<Duration>) {
     let mut part = Part::new("Risk and cost of each TTL");
-    let ttl_risk = MULTIPLES.map(|multiple| TtlRisk::new(samples, multiple));
+    let ttl_risk = candidates(samples);
+    let longest = &ttl_risk[ttl_risk.len() - 1];
     let columns = [
         "TTL",
         "lockout after a crash",
@@ -151,7 +168,7 @@ pub fn risks(samples: &Samples) -> (Part, String, Option<Duration>) {
     let title = "Probability that the lock expires mid-work, with Clopper-Pearson intervals. If \
         none of n samples exceeds the TTL, the one-sided bound is about 3/n";
     part.table(title, &columns, ttl_risk.iter().map(TtlRisk::row).collect());
-    part.pictures.push(Picture::Lines(lines(samples)));
+    part.pictures.push(Picture::Lines(lines(samples, longest.multiple)));
     let claim =
         format!("at most {} of purchases exceed the recommended TTL", percent(samples.risk));
     let n = samples.holds.len();
@@ -174,7 +191,7 @@ pub fn risks(samples: &Samples) -> (Part, String, Option<Duration>) {
     let reason = if n < needed {
         format!("Too few samples ({n}). Collect at least {needed}, or increase --risk")
     } else {
-        let max = ttl(10.0 * samples.quantile(0.99));
+        let max = longest.ttl;
         format!(
             "No TTL up to {max:?} meets the risk target. Hold the lock for less time, renew it, \
              or collect more samples"
@@ -184,13 +201,13 @@ pub fn risks(samples: &Samples) -> (Part, String, Option<Duration>) {
     (part, format!("Cannot recommend a TTL. {reason}."), None)
 }
 
-/// The probability that each TTL is exceeded, with its bounds.
-fn lines(samples: &Samples) -> Curves {
+/// The probability that each TTL is exceeded, with its bounds, up to `max` times the p99.
+fn lines(samples: &Samples, max: f64) -> Curves {
     let names = ["measured", "lower bound (95%)", "upper bound (95%)"];
     let mut lines = names.map(|name| Curve { name: name.to_owned(), points: Vec::new() });
-    for quarter in 1..=40 {
+    for step in 1..=40 {
         let TtlRisk { multiple, longer, bounds: (low, high), .. } =
-            TtlRisk::new(samples, f64::from(quarter) / 4.0);
+            TtlRisk::new(samples, max * f64::from(step) / 40.0);
         for (line, y) in lines.iter_mut().zip([longer.ratio(), low, high]) {
             line.points.push((multiple, y));
         }
@@ -376,6 +393,16 @@ mod tests {
             assert_eq!(row[2], "10.0% to 90.0%");
             let is_met = part.checks[0].met == locklab_report::CheckResult::Yes;
             assert_eq!(is_met, (2..=18).contains(&violations), "{violations}");
+        }
+    }
+
+    #[test]
+    fn candidates_reach_beyond_a_rare_slow_hold() {
+        for (slow, expected) in [(400.0, 500), (1_000.0, 1_000), (1_001.0, 1_500), (9e4, 100_000)] {
+            let holds = [vec![50.0; 4_960], vec![slow; 40]].concat();
+            let lock = StrategyKey::default();
+            let samples = Samples { lock, works: Vec::new(), holds, are_given: true, risk: 0.001 };
+            assert_eq!(risks(&samples).2, Some(Duration::from_millis(expected)), "{slow}");
         }
     }
 
