@@ -105,6 +105,9 @@ pub fn description() -> openapi::OpenApi {
         for operation in [&mut item.get, &mut item.post].into_iter().flatten() {
             response::problem::describe_problems(operation);
         }
+        if let Some(post) = item.post.as_mut().filter(|post| post.request_body.is_some()) {
+            request::param_table::remove_query_defaults(post);
+        }
         let body = item.post.as_mut().and_then(|post| post.request_body.as_mut());
         if let Some(RefOr::T(body)) = body {
             // The macro can only describe an optional body as nullable, and these bodies are not.

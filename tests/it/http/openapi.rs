@@ -59,7 +59,11 @@ fn every_purchase_parameter_is_documented_with_its_default() {
     for parameter in parameters.iter().filter(|it| it["in"] == "query") {
         let name = parameter["name"].as_str().unwrap();
         let default = &parameter["schema"]["default"];
-        let row = if default.is_null() {
+        let description = parameter["description"].as_str().unwrap();
+        let row = if let Some((_, rest)) = description.split_once("The default is ") {
+            let default = rest.split([',', '.']).next().unwrap().trim_matches('`');
+            format!("| `{name}` | `{default}` |")
+        } else if default.is_null() {
             format!("| `{name}` | |")
         } else {
             format!("| `{name}` | `{}` |", default.to_string().trim_matches('"'))
@@ -67,6 +71,60 @@ fn every_purchase_parameter_is_documented_with_its_default() {
         let is_alias = page.contains(&format!("Its alias is `{name}`."));
         assert!(is_alias || page.contains(&row), "docs/http.md lacks {row}");
     }
+}
+
+/// The defaults that an operation declares: as a query string, and as a JSON body.
+fn declared_defaults(operation: &Value) -> (Vec<(String, String)>, Value) {
+    let parameters = operation["parameters"].as_array().into_iter().flatten();
+    let query = parameters.filter_map(|it| {
+        let default = it["schema"].get("default")?.to_string();
+        Some((it["name"].as_str()?.to_owned(), default.trim_matches('"').to_owned()))
+    });
+    let reference =
+        operation["requestBody"]["content"]["application/json"]["schema"]["$ref"].as_str();
+    let schema = reference.and_then(|it| Contract::get().description.pointer(&it[1..]));
+    let members = schema.and_then(|it| it["properties"].as_object()).into_iter().flatten();
+    let body = members.filter_map(|(name, it)| Some((name.clone(), it.get("default")?.clone())));
+    (query.collect(), Value::Object(body.collect()))
+}
+
+/// A generated client sends every declared default beside what its user has set.
+#[tokio::test]
+async fn declared_defaults_change_no_request() {
+    let server = Server::start(&["--latency=0"]);
+    let paths = &Contract::get().description["paths"];
+    let send = async |method: Method, path: &str, members: Value| {
+        let (query, mut body) = declared_defaults(&paths[path][method.as_str().to_lowercase()]);
+        body.as_object_mut().unwrap().extend(members.as_object().unwrap().clone());
+        let query = Vec::from_iter(query.iter().map(|(name, value)| format!("{name}={value}")));
+        let path = format!("{}?{}", path.replace("{product}", "default"), query.join("&"));
+        let request = server.request(method.clone(), &path);
+        let request = if method == Method::POST { request.json(&body) } else { request };
+        let response = request.send().await.unwrap();
+        assert!(!response.status().is_client_error(), "{method} {path} {body}: {response:?}");
+        response
+    };
+    let mut sent = 0;
+    for (path, item) in paths.as_object().unwrap() {
+        for (method, operation) in item.as_object().unwrap() {
+            if declared_defaults(operation) != (Vec::new(), json!({})) {
+                // A spike needs a backend.
+                let members = if path == "/latency" { json!({"redis": 0}) } else { json!({}) };
+                send(method.to_uppercase().parse().unwrap(), path, members).await;
+                sent += 1;
+            }
+        }
+    }
+    assert!(sent >= 6, "{sent}");
+    server.reset("shoes", 5).await;
+    for members in [
+        json!({"lock": "atomic", "items": [{"product_id": "shoes"}]}),
+        json!({"lock": "atomic", "product_id": "shoes"}),
+    ] {
+        let receipt: Value = send(Method::POST, "/purchase", members).await.json().await.unwrap();
+        assert_eq!((&receipt["outcome"], &receipt["lock"]), (&json!("sold"), &json!("atomic")));
+    }
+    assert_eq!(server.get("/stock/shoes").await.json["sold"], 2);
 }
 
 /// What is accepted is what is described, in the query and in the body.

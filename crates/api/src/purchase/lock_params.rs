@@ -90,10 +90,14 @@ pub fn mistake(fields: &mut Fields, strategy: StrategyKey) -> Result<Option<Mist
 
 /// The retry policy, backoff and timeout for acquiring the lock.
 pub fn retry_options(fields: &mut Fields) -> Result<RetryOptions, Problem> {
+    let policy = fields.take_or_default(&RETRY)?;
+    let base = fields.take_or_default(&BASE)?.0;
+    // The default must not cut a longer base.
+    let cap_min = if fields.has(&CAP) { Duration::ZERO } else { base };
     Ok(RetryOptions {
-        policy: fields.take_or_default(&RETRY)?,
-        base: fields.take_or_default(&BASE)?.0,
-        cap: fields.take_or_default(&CAP)?.0,
+        policy,
+        base,
+        cap: fields.take_or_default(&CAP)?.0.max(cap_min),
         max_retries: fields.take_or_default(&MAX_RETRIES)?.0,
         wait: fields.take_or_default(&WAIT)?.0,
         ..RetryOptions::default()
@@ -111,6 +115,14 @@ mod tests {
         let options = retry_options(&mut Fields::default()).unwrap();
         let defaults = RetryOptions { seed: options.seed, ..RetryOptions::default() };
         assert_eq!(format!("{options:?}"), format!("{defaults:?}"));
+    }
+
+    #[test]
+    fn only_a_given_cap_cuts_the_base() {
+        for (query, cap) in [("base=4s", 4), ("base=1s", 2), ("base=4s&cap=2s", 2)] {
+            let mut fields = Fields::query(Some(query), const { &[&BASE.any, &CAP.any] }).unwrap();
+            assert_eq!(retry_options(&mut fields).unwrap().cap.as_secs(), cap, "{query}");
+        }
     }
 
     #[test]

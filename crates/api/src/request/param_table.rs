@@ -30,6 +30,9 @@ pub struct AnyParameter {
     alias: Option<&'static str>,
     about: &'static str,
     default: Option<&'static str>,
+    /// Whether sending the default is the same as omitting the parameter. Generated clients send
+    /// every default that a schema declares.
+    is_default_declared: bool,
     /// The most values that the parameter may have. If there may be several, a query string repeats
     /// the parameter, and a JSON body has an array.
     pub max_values: usize,
@@ -63,6 +66,7 @@ impl<T: Input> Parameter<T> {
             alias: None,
             about,
             default,
+            is_default_declared: true,
             max_values: 1,
             types: T::TYPES,
             schema: T::schema,
@@ -79,6 +83,12 @@ impl<T: Input> Parameter<T> {
         self
     }
 
+    /// For a default that other parameters change or rule out. The description must state it.
+    const fn conditional_default(mut self) -> Self {
+        self.any.is_default_declared = false;
+        self
+    }
+
     /// Adds a second accepted name, kept for compatibility.
     const fn alias(mut self, alias: &'static str) -> Self {
         self.any.alias = Some(alias);
@@ -86,8 +96,13 @@ impl<T: Input> Parameter<T> {
     }
 }
 
-pub static PRODUCT: Parameter<Product> =
-    Parameter::new("product", Some("default"), "The name of the product.").alias("product_id");
+pub static PRODUCT: Parameter<Product> = Parameter::new(
+    "product",
+    Some("default"),
+    "The name of the product. The default is `default`.",
+)
+.alias("product_id")
+.conditional_default();
 pub static PRODUCT_FILTER: Parameter<Product> = Parameter::new(
     "product",
     None,
@@ -106,7 +121,8 @@ pub static HOLDER: Parameter<OrderId> = Parameter::new(
     "The ID of the order that holds the lease. `GET /locks` lists these IDs.",
 );
 pub static QUANTITY: Parameter<Quantity> =
-    Parameter::new("quantity", Some("1"), "The number of units to buy.");
+    Parameter::new("quantity", Some("1"), "The number of units to buy. The default is 1.")
+        .conditional_default();
 pub static LOCK: Parameter<StrategyKey> = Parameter::new(
     "lock",
     Some("safe"),
@@ -164,8 +180,10 @@ pub static BASE: Parameter<Wait> = Parameter::new(
 pub static CAP: Parameter<Wait> = Parameter::new(
     "cap",
     Some("2s"),
-    "The maximum backoff between retries. A number without a unit is in ms.",
-);
+    "The maximum backoff between retries. The default is `2s`, or `base` if that is longer. A \
+     number without a unit is in ms.",
+)
+.conditional_default();
 pub static FAULT: Parameter<Fault> = Parameter::new(
     "fault",
     None,
@@ -223,9 +241,10 @@ impl AnyParameter {
         self.name == name || self.alias == Some(name)
     }
 
-    /// The type, the default and the meaning of the parameter, for the API description.
-    fn describe(&self) -> Schema {
-        let default = self.default.map(|text| match self.types {
+    /// The type, the default and the meaning of the parameter under one of its names.
+    fn describe(&self, name: &str) -> Schema {
+        let default = self.default.filter(|_| self.is_default_declared && name == self.name);
+        let default = default.map(|text| match self.types {
             [Type::Integer | Type::Boolean, ..] => serde_json::from_str(text).unwrap_or_default(),
             _ => Value::from(text),
         });
@@ -292,10 +311,22 @@ pub fn describe_query(parameters: Parameters) -> Vec<path::Parameter> {
             .parameter_in(ParameterIn::Query)
             .required(Required::False)
             .description(Some(about))
-            .schema(Some(parameter.describe()))
+            .schema(Some(parameter.describe(name)))
             .build()
     };
     by_name(parameters).map(describe).collect()
+}
+
+/// Removes the defaults from the query of an operation that also takes a body. The query takes
+/// precedence, so a generated client's defaults would override what its user put in the body.
+pub fn remove_query_defaults(operation: &mut path::Operation) {
+    for parameter in operation.parameters.iter_mut().flatten() {
+        if let RefOr::T(parameter) = parameter
+            && let Some(RefOr::T(Schema::Object(schema))) = &mut parameter.schema
+        {
+            schema.default = None;
+        }
+    }
 }
 
 /// Describes a JSON body with these members, aliases included.
@@ -304,7 +335,7 @@ pub fn describe_body(parameters: Parameters) -> RefOr<Schema> {
         .schema_type(Type::Object)
         .additional_properties(Some(AdditionalProperties::FreeForm(false)));
     let property = |body: ObjectBuilder, (name, parameter): (&str, &AnyParameter)| {
-        body.property(name, parameter.describe())
+        body.property(name, parameter.describe(name))
     };
     by_name(parameters).fold(body, property).into()
 }
