@@ -1,6 +1,7 @@
 //! The interface of the whole program, with the lab's and the checkers' subcommands.
 #![allow(clippy::expect_used, clippy::panic, clippy::unwrap_used, missing_docs)]
 
+mod flag_warnings;
 mod help;
 mod messages;
 mod public_api;

@@ -63,7 +63,7 @@ pub struct CompareArgs {
     #[arg(long, default_value = "5ms", value_parser = positive_duration)]
     pub base: Duration,
 
-    /// Maximum backoff between retries (default unit: ms)
+    /// Maximum backoff between retries (default unit: ms). The default is at least --base
     #[arg(long, default_value = "100ms", value_parser = positive_duration)]
     pub cap: Duration,
 

@@ -33,6 +33,7 @@ mod server_process;
 mod sql_connection;
 mod suggestion;
 mod tls;
+mod warnings;
 
 use std::io::{self, Write};
 
@@ -152,9 +153,6 @@ impl Cli {
             );
             return Err(clap::Error::raw(ErrorKind::ArgumentConflict, message));
         }
-        for flag in scenarios::ignored_flags(&command, &matches) {
-            writeln!(io::stderr(), "locklab: {flag}").ok();
-        }
         cli.config.is_child =
             matches!(cli.command, Some(Command::Member(_) | Command::Scenario(Scenario::Buyers)));
         cli.config.read_strategies(&matches);
@@ -163,6 +161,10 @@ impl Cli {
         cli.config.holds_format = HoldsFormat::from_matches(&matches);
         if let Some(Command::Scenario(scenario)) = &mut cli.command {
             flag_names::apply(scenario, &matches);
+            scenario.raise_default_cap(&matches);
+        }
+        for warning in warnings::all(&cli, &command, &matches) {
+            writeln!(io::stderr(), "locklab: {warning}").ok();
         }
         Ok((cli, matches))
     }

@@ -203,7 +203,7 @@ pub struct RetryArgs {
     #[arg(long, default_value = "100ms", value_parser = positive_duration)]
     pub base: Duration,
 
-    /// Maximum backoff between retries (default unit: ms)
+    /// Maximum backoff between retries (default unit: ms). The default is at least --base
     #[arg(long, default_value = "5s", value_parser = positive_duration)]
     pub cap: Duration,
 

@@ -19,12 +19,6 @@ use super::{
 /// The scenarios that inject faults, and so never use the user's servers.
 const FAULT_INJECTING: [&str; 5] = ["check", "check-app", "failover", "nemesis", "partition"];
 
-/// The scenarios that start whole Locklab servers, which send traces.
-const TRACED: [&str; 2] = ["nemesis", "partition"];
-
-/// The only flags of the configuration that `check-app` uses.
-const PROCESS_FLAGS: [&str; 3] = ["log", "log_format", "workers"];
-
 /// Whether a subcommand is a scenario.
 pub(super) fn is_scenario(name: &str) -> bool {
     !["serve", "healthcheck", "completions", "man"].contains(&name)
@@ -38,51 +32,6 @@ pub(super) fn uses_external_backends(name: &str) -> bool {
 /// Whether a subcommand accepts `--latency`.
 pub(super) fn supports_latency(name: &str) -> bool {
     uses_external_backends(name) && name != "anomaly"
-}
-
-/// Warnings for server and tracing flags that have no effect on the scenario. Environment variables
-/// are ignored, since they may be set for other programs.
-pub(super) fn ignored_flags(command: &Command, matches: &ArgMatches) -> Vec<String> {
-    let Some((name, own)) = matches.subcommand().filter(|(name, _)| is_scenario(name)) else {
-        return Vec::new();
-    };
-    let urls = [
-        "redis_url",
-        "redlock_urls",
-        "etcd_endpoints",
-        "zookeeper_hosts",
-        "postgres_url",
-        "mysql_url",
-    ];
-    let urls = urls.into_iter().filter(|_| !uses_external_backends(name));
-    let traces = ["otlp_endpoint"].into_iter().filter(|_| !TRACED.contains(&name));
-    let is_typed = |flag: &&str| {
-        let is_typed = matches.value_source(flag) == Some(ValueSource::CommandLine);
-        // An empty text counts as missing.
-        let mut texts = matches.get_raw(flag).into_iter().flatten();
-        is_typed && texts.any(|text| !text.is_empty())
-    };
-    let ignored = Vec::from_iter(urls.chain(["embed"]).chain(traces).filter(is_typed));
-    let inherited = command.get_arguments().filter(|it| name == "check-app" && it.is_global_set());
-    let inherited = inherited.filter_map(|flag| {
-        let id = flag.get_id().as_str();
-        let is_unused = is_typed(&id) && !ignored.contains(&id) && !PROCESS_FLAGS.contains(&id);
-        let flag = flag.get_long().filter(|_| is_unused)?;
-        Some(format!("--{flag} has no effect, because it configures `locklab serve`"))
-    });
-    let ignored = ignored.iter().copied().map(|flag| {
-        let reason = match flag {
-            "otlp_endpoint" => "sends no traces",
-            _ => "always chooses and starts its own servers",
-        };
-        format!("--{} has no effect, because `locklab {name}` {reason}", flag.replace('_', "-"))
-    });
-    let is_unused = name == "crash"
-        && own.value_source("work") == Some(ValueSource::CommandLine)
-        && !own.get_flag("ttl_edge");
-    let unused =
-        "--work has no effect without --ttl-edge, because Locklab kills the lock holder mid-work";
-    ignored.chain(inherited).chain(is_unused.then(|| unused.to_owned())).collect()
 }
 
 /// A scenario, or a process that a scenario starts. `scenario::run` needs an arm for each variant.
@@ -149,7 +98,20 @@ impl Scenario {
     /// The command line is not valid. The error names the word that is wrong.
     pub fn parse(args: &[String]) -> Result<Self, String> {
         let command = Self::augment_subcommands(Command::new("locklab").no_binary_name(true));
-        let matches = command.try_get_matches_from(args);
-        matches.and_then(|it| Self::from_arg_matches(&it)).map_err(|error| error.to_string())
+        let matches = command.try_get_matches_from(args).map_err(|error| error.to_string())?;
+        let mut scenario = Self::from_arg_matches(&matches).map_err(|error| error.to_string())?;
+        scenario.raise_default_cap(&matches);
+        Ok(scenario)
+    }
+
+    /// Raises a `--cap` that was not given to `--base`, which it would otherwise cut.
+    pub(super) fn raise_default_cap(&mut self, matches: &ArgMatches) {
+        if let Self::Retry(RetryArgs { base, cap, .. })
+        | Self::Compare(CompareArgs { base, cap, .. }) = self
+            && let Some((_, own)) = matches.subcommand()
+            && own.value_source("cap") != Some(ValueSource::CommandLine)
+        {
+            *cap = (*cap).max(*base);
+        }
     }
 }

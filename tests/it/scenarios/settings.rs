@@ -57,6 +57,7 @@ async fn retry_states_each_setting() {
         ("--retry=jitter --work=7", "all 7ms 2s jitter 100ms 5s 120s 15"),
         ("--retry=jitter --ttl=9s", "all 1ms 9s jitter 100ms 5s 120s 15"),
         ("--retry=jitter --base=3", "all 1ms 2s jitter 3ms 5s 120s 15"),
+        ("--retry=fixed --base=6s --stock=2 --max-retries=0", "all 1ms 2s fixed 6s 6s 45s 0"),
         ("--retry=jitter --cap=1s", "all 1ms 2s jitter 100ms 1s 60s 15"),
         ("--retry=jitter --wait=8s", "all 1ms 2s jitter 100ms 5s 8s 15"),
         ("--retry=jitter --max-retries=2", "all 1ms 2s jitter 100ms 5s 55s 2"),
@@ -81,6 +82,7 @@ async fn oversell_and_its_export_state_each_setting() {
 async fn compare_states_only_the_measured_orders() {
     let cases = [
         ("--base=3", "all 1ms 2s jitter 3ms 100ms 2.1s no limit"),
+        ("--base=150", "all 1ms 2s jitter 150ms 150ms 2.1s no limit"),
         ("--cap=9 --processes=2", "all 1ms 2s jitter 5ms 9ms 2.1s no limit"),
     ];
     let scenario = ["compare", "--lock=safe", "--retry=jitter", "--runs=1", "--duration=100ms"];
