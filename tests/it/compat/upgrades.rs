@@ -11,6 +11,7 @@ use crate::support::{
     locklab_server::Server,
     polling::until,
     redis_server::Redis,
+    sql_database::Database,
     sql_servers::{MySql, Postgres},
 };
 
@@ -134,6 +135,24 @@ async fn a_ticket_of_an_earlier_version_is_served() {
     let stored: String = redis.send(&["GET", &format!("answer:{generation}:{id}")]).await;
     assert!(stored.contains("\"sold\""), "{stored}");
     assert_eq!(server.audit("p").await["sold"], 2);
+}
+
+/// After a broken connection, an earlier version could count a sale without adding its order.
+#[tokio::test]
+async fn product_with_a_missing_order_sells_and_a_reset_repairs_it() {
+    let database = Database::MySql(MySql::shared().await);
+    let (_redis, server) = Redis::with_server(&[database.flag(), database.url()]).await;
+    let buy = "/purchase?product=p&lock=mysql-atomic";
+    let gap = "SELECT sold - (SELECT SUM(quantity) FROM locklab_orders) FROM locklab_products \
+               WHERE product = 'p'";
+    server.reset_for("mysql-atomic", "p", 9).await;
+    database.run("UPDATE locklab_products SET stock = 8, sold = 1 WHERE product = 'p'").await;
+    server.post(buy).await.assert_outcome("sold");
+    assert_eq!(server.audit_for("mysql-atomic", "p").await["sold"], 2);
+    assert_eq!(database.number(gap).await, 1);
+    server.reset_for("mysql-atomic", "p", 9).await;
+    server.post(buy).await.assert_outcome("sold");
+    assert_eq!(database.number(gap).await, 0);
 }
 
 /// The nodes of Redlock had another mark once. One that has run for longer than a node without a

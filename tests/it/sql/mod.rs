@@ -1,6 +1,7 @@
 //! PostgreSQL and MySQL: locks, transactions, poolers and outages.
 
 mod batches;
+mod broken_writes;
 mod cancellation;
 mod histories;
 mod idempotency;

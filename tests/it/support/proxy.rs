@@ -1,9 +1,12 @@
 //! A TCP fault proxy that can switch its upstream. It can hold back one connection's replies, or
 //! its commands from a chosen one on, to simulate a network delay or a crash between two commands.
 
-use std::sync::{
-    Arc, LazyLock, Weak,
-    atomic::{AtomicBool, AtomicUsize, Ordering::Relaxed},
+use std::{
+    os::fd::AsFd,
+    sync::{
+        Arc, LazyLock, Weak,
+        atomic::{AtomicBool, AtomicUsize, Ordering::Relaxed},
+    },
 };
 
 use futures_util::future::join;
@@ -17,6 +20,8 @@ use tokio::{
     runtime::{self, Runtime},
     sync::watch,
 };
+
+use crate::support::polling::until;
 
 /// A separate runtime for proxies, which must keep forwarding while a test blocks, as it does when
 /// it starts a server.
@@ -52,6 +57,13 @@ impl Rule {
     }
 }
 
+/// How the proxy closes its connections to the server.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Closing {
+    Fin,
+    Rst,
+}
+
 /// A connection, as a NAT gateway tracks it.
 #[derive(Default)]
 struct Flow {
@@ -70,7 +82,7 @@ pub struct Proxy {
     /// How many connections are held.
     held: watch::Sender<usize>,
     /// Closes the connections that exist when it changes.
-    disconnect: watch::Sender<()>,
+    disconnect: watch::Sender<Closing>,
     /// How many connections there were.
     clients: Arc<AtomicUsize>,
     requests: Arc<AtomicUsize>,
@@ -89,7 +101,7 @@ impl Proxy {
         let (rule, rules) = watch::channel(Rule::Pass);
         let held = watch::Sender::new(0);
         let count = held.clone();
-        let disconnect = watch::Sender::new(());
+        let disconnect = watch::Sender::new(Closing::Fin);
         let disconnects = disconnect.clone();
         let requests = Arc::new(AtomicUsize::new(0));
         let total = Arc::clone(&requests);
@@ -109,6 +121,8 @@ impl Proxy {
                     let Ok(server) = TcpStream::connect(target).await else { return };
                     client.set_nodelay(true).ok();
                     server.set_nodelay(true).ok();
+                    // Keeps the socket open until it is known how to close it.
+                    let socket = server.as_fd().try_clone_to_owned().unwrap();
                     let (from_client, to_client) = client.into_split();
                     let (from_server, to_server) = server.into_split();
                     let mute = watch::Sender::new(false);
@@ -123,6 +137,9 @@ impl Proxy {
                     tokio::select! {
                         _ = join(forth, back) => {}
                         Ok(()) = disconnected.changed() => {}
+                    }
+                    if *disconnected.borrow() == Closing::Rst {
+                        TcpStream::from_std(socket.into()).unwrap().set_zero_linger().unwrap();
                     }
                 });
             }
@@ -142,7 +159,16 @@ impl Proxy {
 
     /// Closes all current connections. None of them may be held: [`Self::cut`] closes those.
     pub fn disconnect(&self) {
-        self.disconnect.send_replace(());
+        self.disconnect.send_replace(Closing::Fin);
+    }
+
+    /// Like [`Self::disconnect`], with an RST: the server's next write fails at once. Returns when
+    /// the connections are closed.
+    pub async fn reset_connections(&self) {
+        let flows: Vec<Weak<Flow>> = self.flows.lock().clone();
+        self.disconnect.send_replace(Closing::Rst);
+        let are_closed = async || flows.iter().all(|flow| flow.strong_count() == 0);
+        until("the connections are reset", are_closed).await;
     }
 
     /// Counts each current connection as idle until its client sends something.

@@ -1,12 +1,17 @@
 //! Helpers for either database: its status in Locklab, and purchases from it.
 
+use std::process;
+
 use futures_util::future::join_all;
 use locklab_shop::{backends, metrics::exporter::Exporter, strategy_key::StrategyKey};
 use nix::sys::signal::Signal;
+use procfs::process::{Process, Task};
 use reqwest::StatusCode;
 
 use crate::support::{
     locklab_server::{Server, count},
+    polling::until,
+    process_tree::descendants,
     proxy::Proxy,
     redis_server::Redis,
     sql_servers::{MySql, Postgres},
@@ -64,10 +69,33 @@ impl Database {
         }
     }
 
+    /// Stops the server, and returns when none of its threads runs any more.
+    pub async fn freeze(&self) {
+        self.signal(Signal::SIGSTOP);
+        // Each PostgreSQL process has one thread, which handles the signal before anything else.
+        let Self::MySql(_) = self else { return };
+        let port = format!("--port={}", self.address().split_once(':').unwrap().1);
+        let is_server = |process: &Process| {
+            let words = process.cmdline().unwrap_or_default();
+            words.contains(&port) && words[0].ends_with('d')
+        };
+        let server = descendants(process::id() as i32).into_iter().find(is_server).unwrap();
+        let is_stopped = |thread: Task| thread.stat().is_ok_and(|stat| stat.state == 'T');
+        until("it is frozen", async || server.tasks().unwrap().flatten().all(is_stopped)).await;
+    }
+
     pub async fn run(&self, statements: &str) {
         match self {
             Self::Postgres(postgres) => postgres.run(statements).await,
             Self::MySql(mysql) => mysql.run(statements).await,
+        }
+    }
+
+    /// The one number that a query gives, whatever its SQL type.
+    pub async fn number(&self, query: &str) -> i64 {
+        match self {
+            Self::Postgres(it) => it.fetch(&format!("SELECT CAST(({query}) AS BIGINT)")).await,
+            Self::MySql(it) => it.fetch(&format!("SELECT CAST(({query}) AS SIGNED)")).await,
         }
     }
 

@@ -7,9 +7,8 @@
 //!   on: older versions parse it and ignore it (MySQL Reference Manual, "CHECK Constraints").
 //! - Guarantees: never oversells. A buyer who has waited for the row's lock checks the row as it is
 //!   then: snapshots are for SELECT, and not for UPDATE (MySQL Reference Manual, "Consistent
-//!   Nonlocking Reads"). Whether there was enough is told by the number of rows that matched, which
-//!   the driver asks for (CLIENT_FOUND_ROWS). It is also the number of rows that changed, because
-//!   every UPDATE increases the version.
+//!   Nonlocking Reads"). The UPDATE sets `LAST_INSERT_ID()` if there was enough, and only then is
+//!   the order added. So the sale is all or nothing, even if no reply can be sent.
 //! - Does not guarantee: that a sale whose reply was lost did not happen; fairness. Carts lock rows
 //!   in the order of product names, so they cannot deadlock with each other. InnoDB detects a
 //!   deadlock with any other transaction at once, and rolls one back (error 1213, `conflict`).
@@ -19,7 +18,7 @@
 //!   ROLLBACK follows.
 //! - Cancellation: a message with a COMMIT is not recalled. If the future is dropped before that
 //!   one, the connection is closed, and the database rolls back.
-//! - Commands sent: START TRANSACTION, UPDATE, INSERT, SELECT and COMMIT in one message; when
-//!   nothing was sold, a SELECT that says why. For a cart, or with an idempotency key: UPDATE,
+//! - Commands sent: START TRANSACTION, DO, UPDATE, INSERT, SELECT and COMMIT in one message; when
+//!   nothing was sold, a SELECT that says why. For a cart, or with an idempotency key: DO, UPDATE,
 //!   INSERT and SELECT in one message for each product, SELECT and INSERT of the stored result,
 //!   COMMIT or ROLLBACK.

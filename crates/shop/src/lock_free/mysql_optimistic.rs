@@ -8,10 +8,7 @@
 //!   transaction, MySQL's default, all tries would read the snapshot of the first, and conflict for
 //!   ever (MySQL Reference Manual, "Consistent Nonlocking Reads").
 //! - Guarantees: never oversells. An UPDATE compares the row as it is once it has the lock, and not
-//!   a snapshot. A stock that was changed and changed back has another version. MySQL counts the
-//!   rows that changed, unless the driver asks for those that matched (CLIENT_FOUND_ROWS), as it
-//!   does here. Every UPDATE increases the version, so both numbers are the same, and 0 always
-//!   means a conflict.
+//!   a snapshot. A stock that was changed and changed back has another version.
 //! - Does not guarantee: progress for any client but the fastest. The work of the others is wasted,
 //!   and with N clients retrying at once, the wasted work grows as N².
 //! - Clock: `innodb_lock_wait_timeout`, by the database's clock. A buyer who meets a locked row at
@@ -19,7 +16,7 @@
 //!   (error 1205). The versions need no clock.
 //! - Cancellation: nothing is held during the work, not even a connection. A message with a COMMIT
 //!   is not recalled, and its lost reply is an unknown outcome.
-//! - Commands sent: SELECT; START TRANSACTION, UPDATE, INSERT, SELECT (there is no
-//!   UPDATE … RETURNING) and COMMIT in one message. For a cart, or with an idempotency key, COMMIT
-//!   or ROLLBACK is a message of its own, after SELECT and INSERT of the stored result. A deadlock
+//! - Commands sent: SELECT; START TRANSACTION, DO, UPDATE, INSERT, SELECT (there is no UPDATE …
+//!   RETURNING) and COMMIT in one message. For a cart, or with an idempotency key, COMMIT or
+//!   ROLLBACK is a message of its own, after SELECT and INSERT of the stored result. A deadlock
 //!   with a transaction that locks rows in another order (error 1213) is rolled back and retried.

@@ -16,6 +16,6 @@
 //!   seconds.
 //! - Cancellation: if the future is dropped, the connection is closed, and the database rolls back.
 //!   If the transaction was waiting for the row, the database notices only when that wait ends.
-//! - Commands sent: START TRANSACTION and SELECT … FOR UPDATE in one message; UPDATE,
-//!   INSERT and SELECT in one message; COMMIT, or ROLLBACK. With an idempotency key also SELECT and
-//!   INSERT of its stored result.
+//! - Commands sent: START TRANSACTION and SELECT … FOR UPDATE in one message; DO, UPDATE, INSERT
+//!   and SELECT in one message; COMMIT, or ROLLBACK. With an idempotency key also SELECT and INSERT
+//!   of its stored result.

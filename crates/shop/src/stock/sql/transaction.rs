@@ -370,17 +370,26 @@ pub async fn sell(
 /// units, and its values. With `expected`, the row also needs that stock and no newer token.
 ///
 /// Every column is changed relative to its current value, so it cannot be raced; except the stock,
-/// where the strategy writes what it has computed.
-fn update<'a>(sale: &Selling<'a>, expected: Option<i64>) -> (String, Vec<Value<'a>>) {
+/// where the strategy writes what it has computed. On MySQL, a change also makes `LAST_INSERT_ID()`
+/// positive.
+fn update<'a>(
+    dialect: Dialect,
+    sale: &Selling<'a>,
+    expected: Option<i64>,
+) -> (String, Vec<Value<'a>>) {
     let Selling { product, generation, version, change, fencing_token, .. } = *sale;
     let quantity = i64::from(sale.quantity);
     let number = |number: Option<i64>| number.map(Value::from);
+    let counters = match dialect {
+        Dialect::Postgres => ", sold = sold + ?, version = version + 1",
+        Dialect::MySql => ", sold = sold + ?, version = LAST_INSERT_ID(version + 1)",
+    };
     let clauses = [
         match change {
             Change::From { read, .. } => ("stock = ?", number(Some(read - quantity))),
             Change::Less | Change::LessIfEnough => ("stock = stock - ?", number(Some(quantity))),
         },
-        (", sold = sold + ?, version = version + 1", number(Some(quantity))),
+        (counters, number(Some(quantity))),
         (", bar = ?", number(fencing_token)),
         (" WHERE product = ? AND generation <> ''", Some(product.as_str().into())),
         (" AND generation = ?", generation.map(|it| it.0.as_str().into())),
@@ -411,7 +420,7 @@ async fn sell_if(
     last_statement: &str,
 ) -> Result<Option<Sold>, BackendError> {
     let Selling { order_id, product, quantity, change, fencing_token, .. } = *sale;
-    let (mut update, mut values) = update(sale, expected);
+    let (mut update, mut values) = update(session.dialect(), sale, expected);
     update += conditions;
     values.extend([Value::from(order_id.as_str()), quantity.into(), fencing_token.into()]);
     let insert = "INSERT INTO locklab_orders \
@@ -428,9 +437,14 @@ async fn sell_if(
         }
         Dialect::MySql => {
             values.extend([Value::from(product.as_str()); 2]);
-            // Each statement finds the row only if the previous one has changed a row.
-            let changed = "FROM locklab_products WHERE product = ? AND ROW_COUNT() = 1";
-            let sql = format!("{update}; {insert} {changed}; {select} {changed}{last_statement}");
+            // The later statements find the row only if the UPDATE has changed it. ROW_COUNT()
+            // cannot tell: it is -1 if the UPDATE's reply could not be sent, and the server still
+            // runs the rest of the message, including its COMMIT.
+            let changed = "FROM locklab_products WHERE product = ? AND LAST_INSERT_ID() > 0";
+            let sql = format!(
+                "DO LAST_INSERT_ID(0); {update}; {insert} {changed}; {select} {changed}\
+                 {last_statement}"
+            );
             session.rows_of_batch(wait, Op::Write, &sql, &values).await?
         }
     };
