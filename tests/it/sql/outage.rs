@@ -106,6 +106,37 @@ async fn recovers_after_a_database_hang() {
     .await;
 }
 
+/// A health check that gets no reply fails, and is repeated. If it had the minute of a
+/// migration, this test would reach its deadline first.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn stalled_health_check_is_repeated() {
+    use crate::support::timeouts::SHORT_TIMEOUT;
+
+    let (redis, [postgres, mysql]) = tokio::join!(Redis::start(), Database::both_shared());
+    // The proxy cannot read TLS, which MySQL offers by default.
+    let steps = [
+        (&postgres, "", "pg_constraint"),
+        (&mysql, "?ssl-mode=DISABLED", "information_schema.tables"),
+        (&mysql, "?ssl-mode=DISABLED", "SHOW VARIABLES"),
+    ];
+    join_all(steps.map(async |(database, options, statement)| {
+        let proxy = Proxy::start(database.address()).await;
+        let url = database.url().replace(database.address(), &proxy.address) + options;
+        let flags =
+            ["--redis-url", &redis.url(), database.flag(), &url, "--sql-timeout", SHORT_TIMEOUT];
+        let server = Server::start_async(&flags).await;
+        let lock = format!("{}-atomic", database.name());
+        server.wait_until_available(&lock).await;
+        proxy.hold_at(statement);
+        server.wait_until_unavailable(&lock).await;
+        proxy.pass();
+        server.wait_until_available(&lock).await;
+    }))
+    .await;
+}
+
 /// Several servers that start at once over an empty database: the tables are made once.
 #[tokio::test]
 async fn concurrent_startup_creates_the_tables_once() {

@@ -319,3 +319,38 @@ fn message(kind: u8, text: &[u8]) -> Vec<u8> {
     let length = text.len() as u32 + 4;
     [&[kind][..], &length.to_be_bytes(), text].concat()
 }
+
+/// `lock_timeout` limits each wait of a statement, but not their sum, for which the trigger stands.
+/// If Locklab gave up first, the sale could commit after its 503.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn database_ends_a_waiting_sale_before_the_client_does() {
+    use crate::support::timeouts::MEDIUM_TIMEOUT;
+
+    let (redis, postgres) = tokio::join!(Redis::start(), Postgres::start());
+    let pooler = pgbouncer::start(postgres.embedded(), 9, PoolMode::Transaction).await.unwrap();
+    let servers = [&postgres.embedded().url(), &pooler.url()]
+        .map(|url| redis.server(&["--postgres-url", url, "--sql-timeout", MEDIUM_TIMEOUT]));
+    let mut purchases = Vec::new();
+    for (number, server) in servers.iter().enumerate() {
+        for lock in ["postgres-atomic", "postgres-optimistic"] {
+            server.reset_for(lock, &format!("{lock}-{number}"), 1).await;
+            purchases.push((server, format!("/purchase?product={lock}-{number}&lock={lock}")));
+        }
+    }
+    let wait = "CREATE FUNCTION wait() RETURNS trigger LANGUAGE plpgsql \
+                AS 'BEGIN PERFORM pg_sleep(60); RETURN NEW; END'; \
+                CREATE TRIGGER wait BEFORE UPDATE ON locklab_products \
+                FOR EACH ROW EXECUTE FUNCTION wait()";
+    postgres.run(wait).await;
+    for reply in join_all(purchases.iter().map(|(server, path)| server.post(path))).await {
+        reply.with_status(200).assert_outcome("busy");
+    }
+    assert_eq!(postgres.fetch::<i64>("SELECT count(*) FROM locklab_orders").await, 0);
+    // The limit would cut a wait for an advisory lock short.
+    let locks = postgres.open(&Exporter::default()).await.unwrap().locks;
+    let mut session = locks.session_soon().await.unwrap();
+    let limit = session.rows::<(String,)>(Op::Read, "SHOW statement_timeout", &[]).await;
+    assert_eq!(limit.unwrap(), [("0".to_owned(),)]);
+}

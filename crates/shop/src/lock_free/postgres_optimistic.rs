@@ -8,7 +8,8 @@
 //! - Guarantees: never oversells. A stock that was changed and changed back has another version.
 //! - Does not guarantee: progress for any client but the fastest. The work of the others is wasted,
 //!   and with N clients retrying at once, the wasted work grows as N².
-//! - Clock: none.
+//! - Clock: `statement_timeout`, by the database's clock. It ends a wait for a locked row before
+//!   Locklab's own timeout does, and the outcome is `busy`.
 //! - Cancellation: nothing is held during the work, not even a connection. A write that commits by
 //!   itself is not recalled, and its lost reply is an unknown outcome.
 //! - Commands sent: SELECT; UPDATE and INSERT as one statement, which is its own transaction. For a

@@ -54,8 +54,11 @@ impl Connector for SqlConnector {
         if let Connection::Postgres(connection) = &mut connection
             && is_dedicated
         {
-            session_settings::configure_postgres(connection, self.timeout).await?;
-            if matches!(self.requirements, Requirements::Tables(_)) {
+            let has_tables = matches!(self.requirements, Requirements::Tables(_));
+            // Only writes wait in a prepared statement. A limit would cut advisory waits short.
+            let prepared_wait = if has_tables { self.timeout } else { Duration::ZERO };
+            session_settings::configure_postgres(connection, prepared_wait, self.timeout).await?;
+            if has_tables {
                 // Fails on a standby, which would answer a prepared read with a stale stock.
                 connection.execute("BEGIN READ WRITE; COMMIT").await?;
             }

@@ -12,7 +12,22 @@ use super::{
     error::{self, Phase},
     literals, session_settings,
 };
-use crate::clients::status::ServerStatus;
+use crate::clients::{backend_timeout::backend_timeout, status::ServerStatus};
+
+/// Runs one step of a health check, for at most `limit`.
+pub(super) async fn within<T>(
+    limit: Duration,
+    step: impl Future<Output = Result<T, ServerStatus>>,
+) -> Result<T, ServerStatus> {
+    let result = backend_timeout(limit, step).await;
+    result.unwrap_or_else(|_| Err(ServerStatus::Away("request timed out".into())))
+}
+
+/// The limit of a step with several statements, for a client with this `timeout`. It outlasts a
+/// wait for a locked table, so that the server can report that cause.
+pub(super) fn step_timeout(timeout: Duration) -> Duration {
+    2 * timeout + session_settings::GRACE
+}
 
 pub(super) enum Connection {
     Postgres(PgConnection),

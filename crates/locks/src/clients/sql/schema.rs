@@ -6,10 +6,13 @@ use tokio::time::Duration;
 use super::{
     Dialect,
     error::{MISSING, Phase, has_code, server_status},
-    probe::Connection,
+    probe::{Connection, step_timeout, within},
     session_settings::{Isolation, Settings},
 };
 use crate::clients::status::ServerStatus;
+
+/// How long it may take to create the tables.
+const MIGRATION_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Tables that a client needs.
 #[derive(Debug)]
@@ -76,8 +79,8 @@ const MYSQL_SCHEMA_QUERY: &str = "SELECT CAST(t.table_name AS CHAR), \
                 AND c.constraint_type = 'CHECK' AND c.enforced = 'YES') */";
 
 impl Tables {
-    /// Looks whether all tables exist, are what they have to be, and may be changed, for which it
-    /// asks for changes of no row. Makes what is missing.
+    /// Checks that all tables exist, have the right definition, and are writable. Creates what is
+    /// missing.
     ///
     /// # Errors
     /// The tables are unusable; the status gives the reason.
@@ -87,11 +90,12 @@ impl Tables {
         settings: &Settings,
         timeout: Duration,
     ) -> Result<(), ServerStatus> {
-        if self.missing(connection, settings, timeout).await?.is_none() {
+        let limit = step_timeout(timeout);
+        if within(limit, self.missing(connection, settings, timeout)).await?.is_none() {
             return Ok(());
         }
-        self.migrate(connection, settings).await?;
-        match self.missing(connection, settings, timeout).await? {
+        within(MIGRATION_TIMEOUT, self.migrate(connection, settings)).await?;
+        match within(limit, self.missing(connection, settings, timeout)).await? {
             None => Ok(()),
             Some(missing) => Err(ServerStatus::Refusing(
                 format!(
@@ -189,7 +193,9 @@ impl Tables {
             // A message with several statements is one transaction in Postgres: either all of a
             // file is carried out, or nothing. MySQL commits each change of a table at once.
             let statements: Vec<String> = match connection.dialect() {
-                Dialect::Postgres => vec![settings.before(Duration::from_secs(30)) + file],
+                Dialect::Postgres => {
+                    vec![settings.before(Duration::ZERO, MIGRATION_TIMEOUT / 2) + file]
+                }
                 Dialect::MySql => file.split_inclusive(";\n").map(str::to_owned).collect(),
             };
             for statement in statements {

@@ -212,7 +212,7 @@ impl Session {
         values: &'a [Value<'a>],
         kind: StatementKind,
     ) -> BoxFuture<'a, Result<Rows, BackendError>> {
-        let before = self.before(kind);
+        let before = self.before(kind, wait);
         let is_batch = kind == StatementKind::Batch || !before.is_empty();
         let is_prepared = kind == StatementKind::Prepared && self.is_dedicated && !is_batch;
         Box::pin(self.observe(op, wait, async move |link| match link {
@@ -281,7 +281,7 @@ impl Session {
             let statement = self.timeouts.set_lock_wait(wait);
             self.defer(statement);
         }
-        let before = self.before(kind);
+        let before = self.before(kind, wait);
         let is_prepared = kind == StatementKind::Prepared && self.is_dedicated && before.is_empty();
         Box::pin(self.observe(op, wait, async move |link| match link {
             Connection::Postgres(connection) if is_prepared => {
@@ -406,12 +406,12 @@ impl Session {
 
     /// What is sent before a statement. A PostgreSQL statement that is a transaction of its own
     /// needs all settings, unless it is prepared on a dedicated session.
-    fn before(&mut self, kind: StatementKind) -> String {
+    fn before(&mut self, kind: StatementKind, wait: Duration) -> String {
         let is_autocommit = !self.holds && self.dialect() == Dialect::Postgres;
         let is_prepared = kind == StatementKind::Prepared && self.is_dedicated;
         match self.client.needs {
             Requirements::Tables(_) if is_autocommit && !is_prepared => {
-                self.client.settings.before(self.client.timeout)
+                self.client.settings.before(wait, self.client.timeout)
             }
             _ => mem::take(&mut self.deferred),
         }

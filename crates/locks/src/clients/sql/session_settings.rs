@@ -51,7 +51,7 @@ const POSTGRES_TCP_KEEPALIVE: [&str; 4] = [
 ];
 
 /// A statement outside of a transaction is a transaction of its own: with autocommit off, its locks
-/// and its snapshot would last until somebody else's COMMIT. A COMMIT begins nothing new. READ
+/// and its snapshot would last until the connection's next COMMIT. A COMMIT begins nothing new. READ
 /// COMMITTED: InnoDB's default isolation also locks the gaps between rows, and transactions that
 /// insert there deadlock with each other.
 ///
@@ -68,8 +68,8 @@ const MYSQL: &str = "SET SESSION autocommit = 1, completion_type = 0, \
     idle_readonly_transaction_timeout = 0 */; \
     SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED, READ WRITE";
 
-/// How much sooner a statement of MySQL gives up a lock than we give up its answer, so that we are
-/// told why. InnoDB looks at its waiters only once a second.
+/// How long before the client's timeout MySQL ends a lock wait, so that the client gets the reason.
+/// InnoDB checks its waiters only once a second.
 const REPLY_MARGIN: Duration = Duration::from_secs(2);
 
 /// How long a MySQL statement outside of a transaction waits for a lock. `timeout` is the
@@ -88,19 +88,36 @@ pub(super) async fn configure_mysql(
     connection.execute(AssertSqlSafe(format!("{MYSQL}; {statement}"))).await.map(|_| ())
 }
 
+/// The `statement_timeout` of a PostgreSQL statement that commits by itself, and may `wait` for
+/// locks. `lock_timeout` limits each wait, but not their sum. The server must end the statement
+/// before the client gives up, at `wait + timeout`, or it could commit after that.
+///
+/// A statement that expects no wait has no limit: if it is slow, that is not contention.
+fn autocommit_statement_timeout(wait: Duration, timeout: Duration) -> u128 {
+    if wait.is_zero() { 0 } else { milliseconds(wait + timeout / 2) }
+}
+
 /// Sets up a dedicated session of Postgres, which no pooler gives to others. A session pooler may
 /// have kept an earlier client's prepared statements, whose names would collide with ours.
+///
+/// A prepared statement cannot bring its own settings. So the session has those of one that waits
+/// for locks for `prepared_wait`. Before PostgreSQL 13, such a `statement_timeout` would limit
+/// every message as a whole, whatever its transaction sets.
 pub(super) async fn configure_postgres(
     connection: &mut PgConnection,
+    prepared_wait: Duration,
     timeout: Duration,
 ) -> Result<(), sqlx::Error> {
-    let told = format!(
+    let settings = format!(
         "DEALLOCATE ALL; SET lock_timeout = {}; SET statement_timeout = 0; \
-         SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL READ COMMITTED, READ WRITE; {}",
+         SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL READ COMMITTED, READ WRITE; {}; \
+         SELECT set_config('statement_timeout', '{}', false) \
+         WHERE CAST(current_setting('server_version_num') AS INT) >= 130000",
         milliseconds(timeout),
-        POSTGRES.replace("SET LOCAL", "SET")
+        POSTGRES.replace("SET LOCAL", "SET"),
+        autocommit_statement_timeout(prepared_wait, timeout),
     );
-    connection.execute(AssertSqlSafe(told)).await?;
+    connection.execute(AssertSqlSafe(settings)).await?;
     let newer = [
         &POSTGRES_OPTIONAL_SETTINGS[..],
         &[POSTGRES_NO_IDLE_TIMEOUT, POSTGRES_COMPRESSION],
@@ -165,7 +182,7 @@ async fn accepted_settings(
 ///
 /// Before Postgres 18, SET with another number is another statement to `pg_stat_statements`, which
 /// drops those of other programs when it has too many. The numbers in a SELECT make no difference
-/// to it. This SELECT gives no row, because whoever sends it reads the rows of what follows.
+/// to it. This SELECT gives no row, because its sender reads the rows of what follows.
 pub(super) fn lock_timeout_sql(dialect: Dialect, wait: Duration) -> String {
     match dialect {
         Dialect::Postgres => {
@@ -204,13 +221,16 @@ impl Settings {
         Ok(())
     }
 
-    /// The settings that go before a statement of Postgres that is a transaction of its own.
-    pub(super) fn before(&self, timeout: Duration) -> String {
+    /// The settings that go before a statement of Postgres that is a transaction of its own, and
+    /// may `wait` for locks.
+    pub(super) fn before(&self, wait: Duration, timeout: Duration) -> String {
         let lock = milliseconds(timeout);
+        let statement = autocommit_statement_timeout(wait, timeout);
         let newer = self.newer.read();
         format!(
             "SET TRANSACTION ISOLATION LEVEL READ COMMITTED, READ WRITE; \
-             SET LOCAL lock_timeout = {lock}; SET LOCAL statement_timeout = 0; {POSTGRES}{newer}; "
+             SET LOCAL lock_timeout = {lock}; SET LOCAL statement_timeout = {statement}; \
+             {POSTGRES}{newer}; "
         )
     }
 

@@ -12,7 +12,7 @@ use super::{
     error::{Phase, login_failure, server_status},
     pool::Pool,
     pooler_check,
-    probe::Connection,
+    probe::{Connection, step_timeout, within},
     session_settings::Settings,
     single_writer,
 };
@@ -20,8 +20,6 @@ use crate::clients::{
     backend_timeout::backend_timeout, client_state::ClientState, status::ServerStatus,
 };
 
-/// How long it may take to look at the tables, and to make them.
-const CHECK_TIMEOUT: Duration = Duration::from_secs(60);
 /// The backoff after a failed check for a pooler.
 const POOLER_RETRY: Duration = Duration::from_secs(30);
 
@@ -87,27 +85,26 @@ impl Supervisor {
                 backend_timeout(self.timeout, self.settings.detect_supported(connection)).await;
             learned.map_err(on_timeout)?.map_err(|error| server_status(&error, Phase::Probe))?;
         }
-        let check = async {
-            match self.needs {
-                Requirements::Tables(tables) => {
-                    single_writer::check(&mut connection, false).await?;
-                    tables.check(&mut connection, &self.settings, self.timeout).await?;
-                    let is_due = self.pooler_retry.is_some_and(|at| Instant::now() >= at);
-                    if is_new || is_due {
-                        self.detect_pooler(&mut connection).await;
-                    }
-                    Ok(())
+        let limit = step_timeout(self.timeout);
+        match self.needs {
+            Requirements::Tables(tables) => {
+                within(limit, single_writer::check(&mut connection, false)).await?;
+                tables.check(&mut connection, &self.settings, self.timeout).await?;
+                let is_due = self.pooler_retry.is_some_and(|at| Instant::now() >= at);
+                if is_new || is_due {
+                    self.detect_pooler(&mut connection).await;
                 }
-                Requirements::Locks => {
-                    if is_new {
-                        pooler_check::check(&mut connection, &self.target, self.timeout).await?;
-                    }
-                    single_writer::check(&mut connection, true).await
-                }
-                Requirements::Nothing => Ok(()),
             }
-        };
-        backend_timeout(CHECK_TIMEOUT, check).await.map_err(on_timeout)??;
+            Requirements::Locks => {
+                if is_new {
+                    // It waits for a notification, and then for a lock to be freed.
+                    let check = pooler_check::check(&mut connection, &self.target, self.timeout);
+                    within(limit + self.timeout, check).await?;
+                }
+                within(limit, single_writer::check(&mut connection, true)).await?;
+            }
+            Requirements::Nothing => {}
+        }
         Ok(connection)
     }
 
