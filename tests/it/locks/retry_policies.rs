@@ -116,6 +116,37 @@ async fn timeout_and_retry_limit_end_the_wait() {
     assert_eq!(server.metric("locklab_lock_waiters{lock=\"safe\"}").await, 0.0);
 }
 
+/// A purchase acquires several times if it is a cart, or if a reset makes it start over.
+#[tokio::test(start_paused = true)]
+async fn retry_limit_holds_for_the_whole_purchase() {
+    let shops = SimulatedShops::with_stock(StrategyId::Safe, 1).await;
+    shops.reset(&["a"], 1).await;
+    let limited = |mut order: Order| {
+        order.patience = long_retry(RetryPolicy::Fixed);
+        order.patience.max_retries = 5;
+        order
+    };
+    shops.occupy(&[REDIS], "a", 250);
+    shops.occupy(&[REDIS], "p", 60_000);
+    let cart = limited(shops.cart(&["a", "p"], 60_000, 0));
+    assert_eq!(shops.buy(cart, Outcome::Busy).await.retries, 5);
+
+    let reset = after(250, async || {
+        shops.send(&[REDIS], &["HSET", "ledger:p", "generation", "new"]);
+        shops.send(&[REDIS], &["DEL", "lock:p"]);
+        // The purchase gets the lock, finds the reset, and releases the lock.
+        for is_free in [true, false] {
+            while shops.locked_at().is_empty() == is_free {
+                tokio::time::sleep(ms(1)).await;
+            }
+        }
+        shops.occupy(&[REDIS], "p", 60_000);
+    });
+    let (receipt, ()) =
+        tokio::join!(shops.buy(limited(shops.order(60_000, 0)), Outcome::Busy), reset);
+    assert_eq!(receipt.retries, 5);
+}
+
 /// With `notify`, a release wakes only the longest waiter of a server.
 #[tokio::test(start_paused = true)]
 async fn a_release_wakes_one_waiter() {

@@ -209,7 +209,9 @@ impl LockedPurchase<'_> {
         group: Option<&Group>,
     ) -> Acquisition {
         let wait = until.saturating_duration_since(Instant::now());
-        let retry_options = RetryOptions { wait, ..self.order.patience.clone() };
+        // The limit is for the whole purchase, which may acquire several times.
+        let max_retries = self.order.patience.max_retries.saturating_sub(self.receipt.retries);
+        let retry_options = RetryOptions { wait, max_retries, ..self.order.patience.clone() };
         let request = LockRequest::new(self, item, name, until, group);
         let attempt = |limit| request.attempt(limit);
         let mut acquisition =
