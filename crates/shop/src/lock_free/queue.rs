@@ -17,7 +17,8 @@
 //! - Clock: a ticket expires by the clock of Redis; the consumer's lease, as with `watchdog`, by
 //!   the server's monotonic clock.
 //! - Cancellation: a buyer that gives up stores "busy" as its ticket's result, unless it has one
-//!   already. If the future is dropped, its ticket may still be served until it expires.
+//!   already. After a reset, which deletes results, it stores "conflict". If the future is dropped,
+//!   its ticket may still be served until it expires.
 //! - Commands sent: by the buyer: HGET generation; SUBSCRIBE answered:{generation}:{ticket};
 //!   EVALSHA of enqueue (TIME, LLEN, LINDEX, LPOP, PTTL, RPUSH, PEXPIRE queue:{product}); GET
 //!   answer:{generation}:{ticket}; EVALSHA of acknowledge (GET, LREM, DEL), without an idempotency
@@ -215,19 +216,24 @@ impl Queue {
         recorder.flush();
         // Under an idempotency key, there may be a result from before the subscription.
         let mut check_now = order.key.is_some();
+        // If this process pauses for as long as a result is kept, it can miss that of a sale.
+        let (mut checked_at, mut longest_gap) = (started, Duration::ZERO);
         loop {
+            let mut is_notified = false;
             if !std::mem::take(&mut check_now) {
                 tokio::select! {
                     biased;
                     // At once, if the ticket was answered since the subscription.
-                    () = subscription.notified() => {}
+                    () = subscription.notified() => is_notified = true,
                     () = order.patience.gone.cancelled() => break,
                     () = time::sleep_until(deadline) => break,
                     () = time::sleep(POLL_INTERVAL) => {}
                 }
             }
             // The ticket may have been served, so an error leaves the outcome unknown.
+            let previous_check = std::mem::replace(&mut checked_at, Instant::now());
             let stored = self.tickets.answer(&key).await;
+            longest_gap = longest_gap.max(previous_check.elapsed());
             let stored = stored.map_err(|error| failed(error.into_unknown()))?;
             if let Some(TimedResult { result: answer, times }) = stored {
                 receipt.wait = started.elapsed();
@@ -241,6 +247,9 @@ impl Queue {
                     self.acknowledge(ticket, entry, answer.clone());
                 }
                 return Ok(answer);
+            }
+            if is_notified && was_reset(order, stock).await? {
+                break;
             }
         }
         receipt.wait = started.elapsed();
@@ -258,20 +267,30 @@ impl Queue {
             return Err(failed(outage.map_or(disconnected, BackendError::into_unknown)));
         }
         let lines = receipt.lines.clone();
-        let outcome = Outcome::Busy;
-        let order = key.order.clone();
-        let busy = StoredResult { order, outcome, reset: false, order_id: None, lines };
-        let final_result = stock.conclude(&key, busy).await;
+        let reset = was_reset(order, stock).await?;
+        let outcome = if reset { Outcome::Conflict } else { Outcome::Busy };
+        let unserved =
+            StoredResult { order: key.order.clone(), outcome, reset, order_id: None, lines };
+        let final_result = stock.conclude(&key, unserved).await;
         if let (Ok(_), Some(entry)) = (&final_result, &entry) {
             // The ticket would not be served any more. It is removed so that it takes up no slot in
             // the queue.
             self.tickets.leave(&item.product, entry).await.ok();
         }
         let answer = final_result.map_err(|error| failed(error.into_unknown()))?;
-        match outage {
-            Some(error) if answer.outcome == Outcome::Busy => Err(failed(error)),
-            _ => self.confirm_replicated(stock, &key, answer).await,
+        if answer.outcome != Outcome::Busy {
+            return self.confirm_replicated(stock, &key, answer).await;
         }
+        if let Some(error) = outage {
+            return Err(failed(error));
+        }
+        // "Busy" denies a sale, so the result of one must not have vanished unread.
+        if longest_gap.max(checked_at.elapsed()) >= key.ttl || was_reset(order, stock).await? {
+            let cause =
+                "the order's result may have expired, or a reset may have deleted it".into();
+            return Err(failed(BackendError::Unknown { backend: "the queue", cause }));
+        }
+        Ok(answer)
     }
 
     /// Deletes a delivered result in the background: the purchase is decided, and must not wait for
@@ -343,6 +362,14 @@ fn work_exceeds_wait() -> BackendError {
     BackendError::no_capacity("the queue", reason)
 }
 
+/// Whether a reset may have deleted the result of an order. It deletes only those that have an
+/// idempotency key, and does so after it has changed the generation.
+async fn was_reset(order: &Order, stock: &dyn Stock) -> Result<bool, Failure> {
+    let Some(key) = &order.key else { return Ok(false) };
+    let generation = stock.generation(&key.product).await.map_err(BackendError::into_unknown);
+    Ok(generation.map_err(failed_at(Step::Enqueue))?.as_ref() != Some(&key.generation))
+}
+
 /// Moves the time since the consumer began to serve the order from its wait to its hold.
 fn record_service(receipt: &mut Receipt, times: ServiceTimes, clock: RedisClock) {
     receipt.work = Duration::from_micros(times.work_us);
@@ -356,7 +383,7 @@ async fn key(order: &Order, stock: &dyn Stock) -> Result<IdempotencyRecord, Fail
         return Ok(key.clone());
     }
     let product = &order.items[0].product;
-    let generation = stock.generation(product).await.map_err(failed_at(Step::Enqueue))?;
+    let generation = stock.generation(product).await.map_err(failed_at(Step::Read))?;
     Ok(IdempotencyRecord {
         name: IdempotencyKey::from(&order.id),
         item: 0,

@@ -1,12 +1,22 @@
 //! The reply to a ticket is deleted once delivered, unless it still prevents a second sale.
 
+use locklab_locks::clients::redis::RedisMode;
+use locklab_shop::{
+    order::Order,
+    outcome::Outcome,
+    product::Product,
+    stock::idempotency::IdempotencyRecord,
+    strategy::{StrategyId, server::Store},
+};
 use nix::sys::signal::Signal;
 use tokio::time;
 
 use crate::support::{
+    lock_harness::LockHarness,
     locklab_server::{Reply, assert_sold},
     polling::until,
     redis_server::Redis,
+    simulated_shops::ms,
     timeouts::DEADLINE,
 };
 
@@ -96,4 +106,52 @@ async fn a_consumer_that_cannot_remove_a_ticket_resigns() {
     }
     assert!(tokens[0] < tokens[2], "{tokens:?}");
     assert_sold(&server.audit("p").await, 3);
+}
+
+/// A reset deletes the result of a sale before the order's own server has read it.
+#[tokio::test]
+async fn a_reply_that_a_reset_deleted_is_a_conflict() {
+    let (redis, [server, other]) = Redis::with_two_servers().await;
+    server.reset("p", 9).await;
+    let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
+    let sell_and_reset = async {
+        until("the ticket is queued", async || keys(&redis, "queue:*").await == 1).await;
+        server.signal(Signal::SIGSTOP);
+        redis.release("p").await;
+        other.post(BUY).await.assert_outcome("sold");
+        assert_eq!(other.audit("p").await["sold"], 2);
+        other.reset("p", 9).await;
+        server.signal(Signal::SIGCONT);
+    };
+    let (reply, ()) = tokio::join!(server.post_with_key(BUY, "key"), sell_and_reset);
+    reply.assert_outcome("conflict");
+}
+
+/// `busy` says that the order has not sold. A server that has not looked for as long as a result is
+/// kept cannot know that.
+#[tokio::test]
+async fn a_reply_that_may_have_expired_is_unknown() {
+    let harness = LockHarness::new("safe", RedisMode::Multiplexed).await;
+    let shop = harness.shop();
+    let product = Product::default();
+    shop.reset(&product, 9, None).await.unwrap();
+    let generation = shop.stock(Store::Redis).unwrap().generation(&product).await.unwrap().unwrap();
+    let () = harness.backends.redis.send(&["SET", "lock:default", "a stranger"]).await;
+    // The order looks once at first, and again after its wait.
+    for (ttl, outcome) in [(DEADLINE, Outcome::Busy), (ms(10), Outcome::Unavailable)] {
+        let mut order = Order::of(StrategyId::Queue, product.clone());
+        order.patience.wait = ms(500);
+        order.key = Some(IdempotencyRecord {
+            name: (&order.id).into(),
+            item: 0,
+            product: product.clone(),
+            generation: generation.clone(),
+            claim: order.id.clone(),
+            order: String::new(),
+            order_id: order.id.clone(),
+            ttl,
+        });
+        let receipt = shop.purchase(&order).await;
+        assert_eq!(receipt.outcome, outcome, "{receipt:?}");
+    }
 }
