@@ -72,3 +72,25 @@ async fn cleanup_does_not_rescan_deleted_results() {
     let scanned = rows_scanned(&backends, server).await;
     assert!((1..30_000).contains(&scanned), "it has looked at {scanned} answers");
 }
+
+/// An earlier request with the same key has outlived its marker, and is about to commit its sale.
+/// Any decided reply could contradict that sale.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn result_that_cannot_be_stored_is_not_decided() {
+    use crate::support::{held_purchase::hold_at, timeouts::MEDIUM_TIMEOUT};
+
+    let backends = Backends::with_mysql().await;
+    let server = backends.server(&["--sql-timeout", MEDIUM_TIMEOUT]);
+    server.reset_for("mysql-atomic", "p", 0).await;
+    let mut earlier = backends.mysql.connect().await;
+    let lock_result = async {
+        server.wait_for_paused(1).await;
+        earlier.execute("BEGIN; SELECT * FROM locklab_answers FOR UPDATE").await.unwrap();
+        server.end_pauses();
+    };
+    let buy = format!("/purchase?product=p&lock=mysql-atomic&{}", hold_at("take"));
+    let (reply, ()) = tokio::join!(server.post_with_key(&buy, "k"), lock_result);
+    reply.with_status(409);
+}

@@ -84,7 +84,13 @@ impl Shop {
                 && let Err(error) = end(stock, key, &mut receipt, &order.patience).await
             {
                 tracing::debug!(%error, "could not store the idempotent response");
-                receipt.fail(failed_at(Step::Write)(error));
+                receipt.fail(match error {
+                    // As in `begin`: an earlier request with this key may be selling right now.
+                    BackendError::Contended { .. } | BackendError::Undone { .. } => {
+                        Failure::KeyInUse
+                    }
+                    error => failed_at(Step::Write)(error),
+                });
             }
             receipt.duration = started.elapsed();
             self.complete(order, receipt, is_contended)
