@@ -176,7 +176,8 @@ pub enum ReleaseOutcome {
     Expired,
     /// Another caller held the lock. Under `naive`, that caller's lock has now been deleted.
     Stolen,
-    /// The backend did not confirm the release. The release task retries it.
+    /// The backend did not confirm the release. The release task retries it, unless the lock is
+    /// known to be free.
     Unknown,
 }
 

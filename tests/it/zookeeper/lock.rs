@@ -80,6 +80,39 @@ async fn purchase_survives_a_lost_request() {
     }
 }
 
+/// An attempt finds the lock held, and the connection breaks at the delete of its own node.
+#[tokio::test]
+async fn losing_attempt_survives_a_lost_delete() {
+    // Unlike the path in a create, that of an existing node has a number.
+    const NODE: &str = "-lock-0";
+    let backends = Backends::with_zookeeper().await;
+    let (proxy, server) = behind_proxy(&backends, &[]).await;
+    let other = backends.server(&[]);
+    server.wait_until_available("zookeeper").await;
+    for (product, loses_reply, losses) in [("a", false, 1), ("b", true, 1), ("c", false, 2)] {
+        let buy = format!("/purchase?product={product}&lock=zookeeper&ttl=60s");
+        other.reset(product, 1).await;
+        let holder = other.hold(&buy, "work").await;
+        let hold = || if loses_reply { proxy.hold_reply_to(NODE) } else { proxy.hold_at(NODE) };
+        hold();
+        let cut = async {
+            for left in (0..losses).rev() {
+                proxy.held().await;
+                proxy.set_upstream("127.0.0.1:1");
+                proxy.cut();
+                until("the connection is cut", async || proxy.held_connections() == 0).await;
+                if left > 0 {
+                    hold();
+                }
+                proxy.set_upstream(backends.zookeeper.address());
+            }
+        };
+        server.post_while(&buy, cut).await.assert_outcome("busy");
+        assert_eq!(backends.zookeeper.nodes(product).await.len(), 1, "{product}");
+        holder.resume().await.assert_outcome("sold");
+    }
+}
+
 /// A node as Curator makes it, whose transaction is the fencing token: it grows although the number
 /// in its name begins anew, since ZooKeeper deletes a parent that is empty.
 #[tokio::test]

@@ -176,23 +176,26 @@ impl ZooKeeperClient {
             .await
     }
 
-    /// Like [`Self::command_or_not_found`], for a command that is safe to repeat. If the connection
-    /// is lost before the reply, it is sent again to the session's next server.
+    /// Like [`Self::command_or_not_found`], for a command that is safe to repeat. Whenever the
+    /// connection is lost before the reply, it is sent again to the session's next server, until the
+    /// timeout.
     pub(crate) async fn idempotent_command<T>(
         &self,
         op: Op,
         session: &Client,
         send: impl AsyncFnOnce(&Client) -> Result<T, Error> + Copy,
     ) -> Result<Option<T>, BackendError> {
-        let send_twice = async move |session: &Client| {
+        let send_until_replied = async move |session: &Client| loop {
             match send(session).await {
-                Err(Error::ConnectionLoss | Error::Custom(_)) => {}
+                Err(Error::ConnectionLoss | Error::Custom(_))
+                    if !session.state().is_terminated() =>
+                {
+                    self.reconnected(session).await;
+                }
                 reply => return reply,
             }
-            self.reconnected(session).await;
-            send(session).await
         };
-        self.command_or_not_found(op, session, send_twice).await
+        self.command_or_not_found(op, session, send_until_replied).await
     }
 
     /// Decides whether a command that failed may have been executed.

@@ -1,6 +1,12 @@
 //! Acquire, renew and release for the `zookeeper` lock. `lock/zookeeper.rs` describes the protocol.
 
-use std::{collections::HashMap, sync::Arc};
+use std::{
+    collections::HashMap,
+    sync::{
+        Arc,
+        atomic::{AtomicU32, Ordering},
+    },
+};
 
 use async_trait::async_trait;
 use futures_util::future::try_join_all;
@@ -257,18 +263,27 @@ impl ZooKeeperLock {
         Ok(stat.map(|stat| (name, stat)))
     }
 
-    /// Deletes a node. False: there was none.
+    /// Deletes a node. `None`: there was none. [`ReleaseOutcome::Unknown`]: the node is gone, but
+    /// the reply that would tell whether this call deleted it was lost.
     async fn delete(
         &self,
         op: Op,
         session: &Client,
         name: &Name,
         node: &str,
-    ) -> Result<bool, BackendError> {
+    ) -> Result<Option<ReleaseOutcome>, BackendError> {
         let path = format!("{}/{node}", parent(name));
-        let delete = async |session: &Client| none_if_no_auth(session.delete(&path, None).await);
-        let deleted = self.zookeeper.command_or_not_found(op, session, delete).await?;
-        Ok(ours(deleted, name)?.is_some())
+        let sends = AtomicU32::new(0);
+        // Safe to repeat, because no other node ever gets this name.
+        let delete = async |session: &Client| {
+            sends.fetch_add(1, Ordering::Relaxed);
+            none_if_no_auth(session.delete(&path, None).await)
+        };
+        let deleted = self.zookeeper.idempotent_command(op, session, delete).await?;
+        Ok(match ours(deleted, name)? {
+            Some(()) => Some(ReleaseOutcome::Released),
+            None => (sends.load(Ordering::Relaxed) > 1).then_some(ReleaseOutcome::Unknown),
+        })
     }
 
     async fn attempt_in(&self, session: &Client, claim: &Claim) -> Result<Attempt, BackendError> {
@@ -382,21 +397,21 @@ impl Lock for ZooKeeperLock {
         // If the answer to this deletion is lost, the next try lists all nodes.
         let known = self.nodes.lock().remove(&claim.token);
         if let Some(node) = known
-            && self.delete(Op::Release, &session, &claim.name, &node).await?
+            && let Some(outcome) = self.delete(Op::Release, &session, &claim.name, &node).await?
         {
             self.forget(claim);
-            return Ok(ReleaseOutcome::Released);
+            return Ok(outcome);
         }
         let names = self.all_contenders(Op::Release, &session, &claim.name).await?;
-        let is_deleted = match find_own_node(&names, claim) {
+        let deleted = match find_own_node(&names, claim) {
             Some(name) => self.delete(Op::Release, &session, &claim.name, &name).await?,
-            None => false,
+            None => None,
         };
         self.forget(claim);
-        Ok(match is_deleted {
-            true => ReleaseOutcome::Released,
-            false if sequence_numbers::any(&names) => ReleaseOutcome::Stolen,
-            false => ReleaseOutcome::Expired,
+        Ok(match deleted {
+            Some(outcome) => outcome,
+            None if sequence_numbers::any(&names) => ReleaseOutcome::Stolen,
+            None => ReleaseOutcome::Expired,
         })
     }
 
