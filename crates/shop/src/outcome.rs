@@ -5,6 +5,8 @@ use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
 use utoipa::ToSchema;
 
+use locklab_locks::step::Step;
+
 /// The outcome of a purchase.
 #[derive(
     Enum,
@@ -51,6 +53,18 @@ impl Outcome {
     pub fn is_decided(self) -> bool {
         !matches!(self, Self::Unavailable | Self::Error)
     }
+}
+
+/// Whether a purchase that fails at this step has not sent its sale yet.
+pub(crate) fn precedes_sale(step: Step) -> bool {
+    matches!(
+        step,
+        Step::Acquire
+            | Step::BetweenSetnxAndExpire
+            | Step::AfterAcquire
+            | Step::RaiseBar
+            | Step::Read
+    )
 }
 
 /// Where it was first noticed that a lease had outlived its deadline.

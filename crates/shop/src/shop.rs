@@ -359,7 +359,7 @@ impl Shop {
             match stock.evidence(product).await {
                 Err(error) if error.is_unknown() => {
                     time::sleep(RECONNECT_DELAY).await;
-                    stock.evidence(product).await
+                    stock.evidence(product).await.map_err(BackendError::into_not_executed)
                 }
                 result => result,
             }
@@ -450,7 +450,7 @@ async fn tally(stock: &dyn Stock, product: &Product) -> Result<Option<Tally>, Ba
     match stock.tally(product).await {
         Err(error) if error.is_unknown() => {
             time::sleep(RECONNECT_DELAY).await;
-            stock.tally(product).await
+            stock.tally(product).await.map_err(BackendError::into_not_executed)
         }
         result => result,
     }

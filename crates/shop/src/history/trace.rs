@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 
 use crate::{
     history::{Event, EventKind, Record, store_clock::StoreClock},
-    outcome::Outcome,
+    outcome::{Outcome, precedes_sale},
 };
 use locklab_locks::step::Step;
 
@@ -201,14 +201,7 @@ impl<'a> Trace<'a> {
         let sent = match self.end() {
             End::Sold | End::Fail(_) => false,
             End::Open => true,
-            End::Unknown(step) => !matches!(
-                step,
-                Step::Acquire
-                    | Step::BetweenSetnxAndExpire
-                    | Step::AfterAcquire
-                    | Step::RaiseBar
-                    | Step::Read
-            ),
+            End::Unknown(step) => !precedes_sale(step),
         };
         sent && self.sales().next().is_none()
     }

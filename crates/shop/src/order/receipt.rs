@@ -4,7 +4,7 @@ use tokio::time::{Duration, Instant};
 
 use crate::{
     order::Order,
-    outcome::{Outcome, Violation},
+    outcome::{Outcome, Violation, precedes_sale},
     product::Product,
     stock::{
         WriteOutcome,
@@ -60,16 +60,25 @@ pub struct Receipt {
     pub failure: Option<Failure>,
 }
 
-/// Empty for a crash, whose message names its step.
-fn step_prefix(step: Step, error: &BackendError) -> String {
-    if error.is_crash() { String::new() } else { format!("at the {} step, ", step.name()) }
+/// The message for a backend's failure at a step.
+fn describe(step: Step, error: &BackendError) -> String {
+    let name = step.name();
+    match error {
+        // Its message names the step.
+        BackendError::Crashed { .. } => error.to_string(),
+        // Only the outcome of the command is unknown, and not that of the purchase.
+        BackendError::Unknown { backend, cause } if precedes_sale(step) => {
+            format!("at the {name} step, {backend} did not reply: {cause}")
+        }
+        _ => format!("at the {name} step, {error}"),
+    }
 }
 
 /// Why an order failed.
 #[derive(Debug, thiserror::Error)]
 pub enum Failure {
     /// A backend failed at a step.
-    #[error("{}{error}", step_prefix(*.step, .error))]
+    #[error("{}", describe(*.step, .error))]
     Backend {
         /// The step that failed.
         step: Step,
@@ -168,9 +177,13 @@ impl Failure {
     }
 }
 
-/// Turns the error of a backend into the failure of a step.
+/// Turns the error of a backend into the failure of a step. A read changes nothing, so its outcome
+/// is never unknown.
 pub fn failed_at(step: Step) -> impl Fn(BackendError) -> Failure {
-    move |error| Failure::Backend { step, error }
+    move |error| {
+        let error = if step == Step::Read { error.into_not_executed() } else { error };
+        Failure::Backend { step, error }
+    }
 }
 
 impl Receipt {
@@ -296,5 +309,20 @@ mod tests {
         let step = Step::Read;
         let crash = Failure::Backend { step, error: BackendError::Crashed { step } };
         assert_eq!(crash.to_string(), "an injected fault simulated a crash at the read step");
+    }
+
+    #[test]
+    fn only_a_lost_sale_has_an_unknown_outcome() {
+        let lost = |step| {
+            let error = BackendError::Unknown { backend: "redis", cause: "timed out".into() };
+            failed_at(step)(error)
+        };
+        for step in [Step::Acquire, Step::RaiseBar, Step::Read] {
+            assert!(!lost(step).to_string().contains("unknown"), "{}", lost(step));
+        }
+        for step in [Step::Write, Step::Take, Step::Enqueue] {
+            assert!(lost(step).to_string().contains("the outcome is unknown"), "{}", lost(step));
+        }
+        assert!(matches!(lost(Step::Read), Failure::Backend { error, .. } if !error.is_unknown()));
     }
 }
