@@ -46,6 +46,8 @@ pub struct HeldLease<'a> {
     next_ns: Option<u64>,
     /// When the order last read or wrote under the lease.
     used_ns: u64,
+    /// The order's last read that a write followed. A holder checks its connection between the two.
+    connected_ns: u64,
     /// The last event of the order under this lease.
     last_ns: u64,
 }
@@ -98,8 +100,10 @@ fn lease<'a>(traced: &TracedEvent<'a>, rest: &[TracedEvent<'a>]) -> Option<HeldL
         forced_ns: None,
         next_ns: None,
         used_ns: traced.event.at_ns,
+        connected_ns: traced.event.at_ns,
         last_ns: traced.event.at_ns,
     };
+    let mut read_ns = traced.event.at_ns;
     for TracedEvent { event: Event { at_ns, kind }, store_clock, .. } in rest {
         match kind {
             EventKind::Granted { since_ns, .. } => {
@@ -117,7 +121,8 @@ fn lease<'a>(traced: &TracedEvent<'a>, rest: &[TracedEvent<'a>]) -> Option<HeldL
                 lease.released = Some(Released { since_ns, at_ns, how });
                 lease.until_ns = until_ns.or(lease.until_ns);
             }
-            EventKind::Read { .. } | EventKind::Written { .. } => lease.used_ns = *at_ns,
+            EventKind::Read { .. } => (lease.used_ns, read_ns) = (*at_ns, *at_ns),
+            EventKind::Written { .. } => (lease.used_ns, lease.connected_ns) = (*at_ns, read_ns),
             _ => {}
         }
         lease.store_clock = lease.store_clock.zip(*store_clock).map(|(one, next)| one.or(next));
@@ -140,14 +145,17 @@ impl HeldLease<'_> {
     #[must_use]
     pub fn stood_until(&self) -> u64 {
         let released = self.released.map(|released| released.since_ns);
-        // Some locks end with the connection of a holder that dies, long before the deadline.
         let lock = self.origin.lock.parse::<StrategyKey>();
-        let ends_early = lock.is_ok_and(|id| id.row().expected == Expected::ExactWhileConnected);
-        let until = self.until_ns.filter(|_| match self.released {
+        let is_session_lock =
+            lock.is_ok_and(|id| id.row().expected == Expected::ExactWhileConnected);
+        let until = match self.released.map(|released| released.how) {
+            _ if !is_session_lock => self.until_ns,
             // A connection that was there to release the lock has held it until then.
-            Some(Released { how, .. }) => !ends_early || how != "released",
-            None => !ends_early,
-        });
+            Some("released") => None,
+            Some(HANDED_OVER) => self.until_ns,
+            // Any other may have ended unnoticed, as when a reset ends the session of a cart.
+            _ => Some(self.connected_ns),
+        };
         let ends = [released, until, self.next_ns, self.forced_ns];
         ends.into_iter().flatten().min().unwrap_or(self.used_ns)
     }

@@ -12,7 +12,8 @@ use crate::support::{
     backends::Backends,
     cpu_budget::{Share, reserve},
     foreign_holder::held,
-    locklab_server::Server,
+    held_purchase::hold_at,
+    locklab_server::{Server, assert_sold},
     log_reader::log,
     polling::until,
     proxy::Proxy,
@@ -154,6 +155,35 @@ async fn reset_spares_an_untagged_holder_of_unknown_origin() {
         holder.execute(sqlx::AssertSqlSafe(&*take)).await.unwrap();
         server.reset_for(admin.lock, product, 1).await;
         assert_eq!(admin.is_locked().await, survives, "{database} {product}");
+    }
+}
+
+/// A reset ends the session of a cart, and with it the cart's other locks. Their next holder is no
+/// double grant, even if the cart reads after that.
+#[tokio::test]
+async fn reset_of_a_carts_product_is_no_double_grant_of_another() {
+    for admin in SqlAdmin::both().await {
+        let lock = admin.lock;
+        let server = admin.backends.server(&[]);
+        let cart = json!({ "items": [{ "product": "p" }, { "product": "q" }] });
+        for step in ["read", "work"] {
+            server.reset_for(lock, "p", 9).await;
+            server.reset_for(lock, "q", 9).await;
+            let path = format!("/purchase?lock={lock}&ttl=60s&{}", hold_at(step));
+            let reset_and_buy = async {
+                server.wait_for_paused(1).await;
+                server.reset_for(lock, "p", 9).await;
+                let buy = format!("/purchase?product=q&lock={lock}&retry=notify&wait=60s");
+                server.post(&buy).await.assert_outcome("sold");
+                server.end_pauses();
+            };
+            let (reply, ()) = tokio::join!(server.post_json(&path, &cart), reset_and_buy);
+            reply.assert_outcome("lost");
+            let audit = server.audit_for(lock, "q").await;
+            assert_sold(&audit, 1);
+            let overlaps = ["grants", "beliefs"].map(|kind| &audit["overlaps"][kind]);
+            assert_eq!(overlaps, [0, 1], "{lock}, {step}: {audit}");
+        }
     }
 }
 
