@@ -9,6 +9,7 @@ mod checks;
 mod faults;
 mod http_buyer;
 mod lagging_replica;
+mod ledger_rows;
 mod reconcile;
 mod report;
 mod testbed;

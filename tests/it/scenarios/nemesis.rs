@@ -148,6 +148,55 @@ async fn partial_results_are_reported_after_an_error() {
     assert_eq!(find(expected_claim)["met"], "yes", "{checks:#?}");
 }
 
+/// A trigger empties each new order. The responses and `/audit` still agree with each other.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn sale_without_its_order_fails_the_run() {
+    use sqlx::{Connection, Executor, MySqlConnection};
+
+    use crate::support::polling::until;
+
+    let _cpu = reserve(Share::Core).await;
+    let flags = ["--for=10m", "--rate=50", "--lock=mysql-atomic", "--fault=redis-scripts"];
+    let mut command = command(&[&["nemesis", "--json"], &flags[..]].concat());
+    let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+    let pid = child.id().try_into().unwrap();
+    let mut progress = BufReader::new(child.stderr.take().unwrap()).lines().map_while(Result::ok);
+    let mut next_fault = || {
+        let number = |line: String| {
+            line.split_once("Injecting fault ")?.1.split_once(':')?.0.parse::<u32>().ok()
+        };
+        progress.find_map(number).expect("the run goes on")
+    };
+    next_fault();
+    let words = descendants(pid).into_iter().flat_map(|it| it.cmdline().unwrap_or_default());
+    let socket = words.filter_map(|it| Some(it.strip_prefix("--socket=")?.to_owned())).next_back();
+    let url = format!("mysql://root@localhost/locklab?socket={}", socket.unwrap());
+    let mut root = MySqlConnection::connect(&url).await.unwrap();
+    let trigger = "CREATE TRIGGER lose BEFORE INSERT ON locklab_orders \
+                   FOR EACH ROW SET NEW.quantity = 0";
+    root.execute(trigger).await.unwrap();
+    until("an order is lost", async || {
+        let lost = root.fetch_optional("SELECT 1 FROM locklab_orders WHERE quantity = 0");
+        lost.await.unwrap().is_some()
+    })
+    .await;
+    // A product is audited before the next fault, and a line of progress may be an old one.
+    let audited_before = next_fault() + 3;
+    while next_fault() < audited_before {}
+    signal::kill(Pid::from_raw(pid), Signal::SIGINT).unwrap();
+    thread::spawn(|| progress.for_each(drop));
+    let (code, report) = read(&child.wait_with_output().unwrap());
+    let failed = list(&report["parts"][0], "checks").iter().filter(|check| check["met"] == "no");
+    assert_eq!(
+        failed.map(|check| &check["id"]).collect::<Vec<_>>(),
+        ["sales-atomic"],
+        "{report:#}"
+    );
+    assert_ne!(code, 0);
+}
+
 /// It runs for hours if it is told to, and meanwhile the user may build another version.
 #[test]
 fn binary_may_be_replaced_during_a_run() {

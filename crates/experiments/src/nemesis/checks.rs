@@ -8,6 +8,7 @@ use tokio::time::Duration;
 use super::{
     faults::{FaultEffect, LEASE_BASED, is_control, may_stick},
     http_buyer::{Buyer, PurchaseResult},
+    ledger_rows::UnitsSold,
     reconcile::{Count, Violation},
     workload::{Batch, Workload},
 };
@@ -37,6 +38,8 @@ pub struct Record {
     pub count: Count,
     /// How many ledgers were read, and how many were lost.
     pub ledgers: (u64, u64),
+    /// How many SQL products were compared with their orders.
+    pub compared: u64,
     /// The invariant violations.
     pub violations: Vec<(Violation, String)>,
     /// The number of products oversold while no guarantee applied.
@@ -161,6 +164,33 @@ impl Record {
         }
         if is_first && count.unknown > 0 {
             self.open.push(Arc::clone(batch));
+        }
+        self.compare_with_orders(workload, batch, is_first).await
+    }
+
+    /// Checks that each sale of an SQL product has its order. No fault excuses a difference.
+    async fn compare_with_orders(
+        &mut self,
+        workload: &Workload,
+        batch: &Batch,
+        is_first: bool,
+    ) -> Result<(), ScenarioError> {
+        let units = match workload.ledger_rows.read(self.lock.row().store, &batch.product).await {
+            Err(ScenarioError::NotMeasured(reason)) => {
+                self.unaudited.push(reason);
+                return Ok(());
+            }
+            units => units?,
+        };
+        let Some(UnitsSold { counter, orders }) = units else { return Ok(()) };
+        self.compared += u64::from(is_first);
+        if counter != orders {
+            let observed = format!(
+                "{}. `locklab_products.sold` is {counter}, but its rows in `locklab_orders` add up \
+                 to {orders}",
+                describe_batch(batch)
+            );
+            self.note(Violation::PartialSale, observed);
         }
         Ok(())
     }

@@ -51,6 +51,8 @@ pub struct AuditReply {
 pub enum Violation {
     /// The ledger has fewer sales than were confirmed, or more than are possible.
     Ledger,
+    /// An SQL product's counter of sold units differs from the sum of its orders.
+    PartialSale,
     /// `/audit` passes although the numbers do not add up.
     Audit,
     /// A client got an invalid response.

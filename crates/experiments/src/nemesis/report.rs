@@ -98,6 +98,13 @@ fn check_all(part: &mut Part, records: &[Record], all: &Count, hint: &str) {
          {products}"
     );
     check(Violation::Ledger, claim, observed, ledgers);
+    if records.iter().any(|record| record.lock.row().store != Store::Redis) {
+        let claim = "every SQL sale is all or nothing";
+        let compared = records.iter().map(|record| record.compared).sum();
+        let products = counted(compared, "product", "products");
+        let observed = format!("the units sold equal the sum of the orders, for {products}");
+        check(Violation::PartialSale, claim, observed, compared);
+    }
     let claim = "/audit passes only if the sales and the stock add up";
     check(
         Violation::Audit,

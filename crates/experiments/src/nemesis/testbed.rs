@@ -96,7 +96,11 @@ impl Testbed {
             let reasons: Vec<String> = absent.into_iter().map(|(_, reason)| reason).collect();
             return Err(ScenarioError::NotMeasured(reasons.join("; ")));
         }
-        let workload = Arc::new(Workload::new(&locks)?);
+        let mut workload = Workload::new(&locks)?;
+        for (backend, servers) in &nodes {
+            workload.ledger_rows.add(*backend, &servers[0].server()?.url())?;
+        }
+        let workload = Arc::new(workload);
         let mut config = config.with_servers(&urls);
         config.redlock_timeout = NODE_TIMEOUT;
         config.redlock_restart_delay = 2 * TTL;

@@ -16,7 +16,10 @@ use tokio::{
     time::{self, Duration, Instant},
 };
 
-use super::reconcile::{AuditReply, Count};
+use super::{
+    ledger_rows::LedgerRows,
+    reconcile::{AuditReply, Count},
+};
 use crate::{
     ScenarioError,
     harness::{product, settings::Settings},
@@ -47,6 +50,7 @@ pub struct Workload {
     pub only_server: Mutex<Option<usize>>,
     pub strategies: Vec<StrategyProducts>,
     pub settings: Settings,
+    pub ledger_rows: LedgerRows,
     ledgers: Semaphore,
     /// The number of audit requests, for round-robin over the instances.
     next_server: AtomicUsize,
@@ -131,6 +135,7 @@ impl Workload {
             only_server: Mutex::default(),
             strategies,
             settings,
+            ledger_rows: LedgerRows::default(),
             ledgers,
             next_server,
         })
