@@ -50,8 +50,7 @@ impl Series {
             };
         };
         let load = axis.words(&point.load);
-        let copes =
-            format!("{name} copes with {load} at a p99 of {} ms", short(point.p99_ms.median));
+        let copes = format!("{name} copes with {load} at a p99 of {} ms", short(point.p99_ms));
         match breaks {
             Some((load, Some(limit))) => format!("{copes}. At {load}, it was {limit}."),
             Some((load, None)) => format!("{copes}, but not with {load}."),
@@ -65,7 +64,7 @@ fn ranking(axis: Axis, all: &[Series]) -> Vec<&Series> {
     let key = |it: &Series| {
         let point = it.highest();
         let load = point.map_or(f64::INFINITY, |it| -axis.value(&it.load));
-        (!it.is_ranked, it.warning.is_some(), load, point.map(|it| it.p99_ms.median))
+        (!it.is_ranked, it.warning.is_some(), load, point.map(|it| it.p99_ms))
     };
     let mut ranking: Vec<&Series> = all.iter().collect();
     ranking.sort_by(|one, other| key(one).partial_cmp(&key(other)).unwrap_or(Ordering::Equal));
@@ -93,7 +92,11 @@ fn verdict(ranking: &[&Series]) -> Option<String> {
     let Some(best) = first.highest() else { return Some("No winner.".to_owned()) };
     // One run has no range, and a limit of Locklab's own hides what a strategy can do.
     let is_tied = |other: &&&Series| match other.highest().filter(|it| it.load == best.load) {
-        Some(point) if point.p99_ms.count == 1 || point.p99_ms.least <= best.p99_ms.most => true,
+        Some(point)
+            if point.run_p99s_ms.count == 1 || point.run_p99s_ms.least <= best.run_p99s_ms.most =>
+        {
+            true
+        }
         Some(point) => point.own_limit().is_some(),
         None => other.breaking_point().is_some_and(|it| it.own_limit().is_some()),
     };
@@ -118,7 +121,7 @@ pub fn table(axis: Axis, all: &[Series]) -> Table {
             series.strategy.to_owned(),
             series.retry.unwrap_or(UNKNOWN).to_owned(),
             value(highest),
-            highest.map_or_else(|| UNKNOWN.to_owned(), |it| it.p99_ms.words("")),
+            highest.map_or_else(|| UNKNOWN.to_owned(), p99_with_range),
             value(breaking_point.filter(|it| it.own_limit().is_none())),
             Vec::from_iter(
                 series.warning.map(str::to_owned).into_iter().chain(breaking_point.map(cause)),
@@ -132,6 +135,13 @@ pub fn table(axis: Axis, all: &[Series]) -> Table {
         axis.label()
     );
     Table::new(title, &columns, ranking(axis, all).into_iter().map(row).collect())
+}
+
+fn p99_with_range(Point { p99_ms, run_p99s_ms: runs, .. }: &Point) -> String {
+    match runs.count {
+        1 => short(*p99_ms),
+        _ => format!("{} ({} to {})", short(*p99_ms), short(runs.least), short(runs.most)),
+    }
 }
 
 /// Why a strategy does not cope: the bottleneck, or else only what was seen.
@@ -160,7 +170,8 @@ mod tests {
             turned_away: 0.01,
             contention: 0.9,
             p50_ms: 1.0,
-            p99_ms,
+            p99_ms: p99_ms.median,
+            run_p99s_ms: p99_ms,
             has_backlog: rate > capacity,
             bottleneck: Some(Bottleneck::Lock),
         };

@@ -27,8 +27,10 @@ pub struct Point {
     /// The share of the purchases that started and were contended. NaN without a lock or queue.
     pub contention: f64,
     pub p50_ms: f64,
-    /// The p99 of all purchases in place of the median, with the range of the runs' own.
-    pub p99_ms: Summary,
+    /// The p99 of the purchases of all runs together.
+    pub p99_ms: f64,
+    /// Each run's own p99.
+    pub run_p99s_ms: Summary,
     /// Whether the backlog grew in the median run.
     pub has_backlog: bool,
     pub bottleneck: Option<Bottleneck>,
@@ -45,9 +47,8 @@ impl Point {
         let share =
             |of: &dyn Fn(&Sample) -> f64| each(of).iter().sum::<f64>() / latencies.len() as f64;
         let throughput = Summary::of(&each(&|it| it.sold_per_s))?;
-        let p99_of_runs =
+        let run_p99s_ms =
             Summary::of(&each(&|it| sample::quantile(&it.traffic.latencies_ms, 0.99)))?;
-        let p99_ms = Summary { median: sample::quantile(&latencies, 0.99), ..p99_of_runs };
         let sent = 1.0 - share(&|it| it.traffic.generator_lag.map_or(0.0, |it| it.unsent as f64));
         let contention = share(&|it| it.traffic.contended.map_or(f64::NAN, |it| it as f64)) / sent;
 
@@ -76,7 +77,7 @@ impl Point {
             lag_mean_ms,
             work_ms,
             lag_p99_ms: lags().map(|it| it.p99_ms).fold(0.0, f64::max),
-            latency_p99_ms: p99_ms.most,
+            latency_p99_ms: run_p99s_ms.most,
             reached_max_in_flight: lags().any(|it| it.reached_max_in_flight),
             has_errors: share(&|it| it.undecided as f64) > TURNED_AWAY_MAX,
         };
@@ -87,7 +88,8 @@ impl Point {
             turned_away: share(&|it| it.traffic.turned_away as f64),
             contention,
             p50_ms: sample::median(&latencies),
-            p99_ms,
+            p99_ms: sample::quantile(&latencies, 0.99),
+            run_p99s_ms,
             has_backlog: traffic::is_growing(
                 median(&|it| it.traffic.backlog_growth),
                 load.arrivals(),

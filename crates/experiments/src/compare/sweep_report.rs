@@ -39,8 +39,10 @@ pub fn of(sweep: &Sweep, cells: &[Cell], samples: &[Sample]) -> (Option<String>,
         answer.map(|it| format!("{it} This is the result with {}.", axis.words(heaviest)))
     };
     part.tables.push(table(*axis, &all));
-    part.pictures.push(chart("p99 latency, including work", "ms", *axis, &all, |it| it.p99_ms));
-    part.pictures.push(chart("Throughput", "sold/s", *axis, &all, |it| it.throughput));
+    let p99 = |it: &Point| (it.p99_ms, it.run_p99s_ms);
+    part.pictures.push(chart("p99 latency, including work", "ms", *axis, &all, p99));
+    let throughput = |it: &Point| (it.throughput.median, it.throughput);
+    part.pictures.push(chart("Throughput", "sold/s", *axis, &all, throughput));
     (answer, part)
 }
 
@@ -85,7 +87,7 @@ fn table(axis: Axis, all: &[Series]) -> Table {
             percent(point.turned_away),
             percent(point.contention),
             format_number(point.p50_ms),
-            format_number(point.p99_ms.median),
+            format_number(point.p99_ms),
             limit.unwrap_or_default(),
         ]
     };
@@ -114,12 +116,13 @@ fn percent(share: f64) -> String {
     }
 }
 
+/// `figure` gives the value of a point, and its range over the runs.
 fn chart(
     title: &str,
     unit: &'static str,
     axis: Axis,
     all: &[Series],
-    figure: fn(&Point) -> Summary,
+    figure: fn(&Point) -> (f64, Summary),
 ) -> Picture {
     let curve = |series: &Series| {
         let name = match series.retry.filter(|_| series.has_siblings) {
@@ -127,8 +130,8 @@ fn chart(
             None => series.strategy.to_owned(),
         };
         let points = series.points.iter().flat_map(|point| {
-            let Summary { least, median, most, .. } = figure(point);
-            [least, median, most].map(|it| (axis.value(&point.load), it))
+            let (value, Summary { least, most, .. }) = figure(point);
+            [least, value, most].map(|it| (axis.value(&point.load), it))
         });
         Curve { name, points: points.collect() }
     };
