@@ -5,8 +5,8 @@ use std::{collections::BTreeMap, thread};
 use serde::Serialize;
 use tokio::time::{Duration, Instant};
 
+use locklab_api::scrape::Scrape;
 use locklab_lab::Lab;
-use locklab_locks::clients::metrics::POOL_WAIT;
 
 /// The prefix of each pool's name, and the flag that sets its size.
 const POOL_FLAGS: [(&str, &str); 3] = [
@@ -57,11 +57,9 @@ impl<'a> UsageMeter<'a> {
 
 /// How long requests have waited for each of [`POOL_FLAGS`] so far, in seconds.
 fn pool_waits(lab: &Lab) -> [f64; POOL_FLAGS.len()] {
-    let metrics = lab.exporter().render_overview();
-    POOL_FLAGS.map(|(pool, _)| {
-        let series = format!("{}_sum{{backend=\"{pool}", POOL_WAIT.name);
-        let lines = metrics.lines().filter(|line| line.starts_with(&series));
-        lines.filter_map(|line| line.rsplit(' ').next()?.parse::<f64>().ok()).sum()
+    let pools = Scrape::of(&lab.exporter().render_overview()).pool_waits;
+    POOL_FLAGS.map(|(prefix, _)| {
+        pools.iter().filter(|(name, _)| name.starts_with(prefix)).map(|(_, it)| it.sum()).sum()
     })
 }
 
