@@ -168,6 +168,18 @@ pub struct Config {
     #[command(flatten)]
     pub databases: DatabaseArgs,
 
+    /// Whether the waiters for a row lock or an advisory lock may take only part of an SQL pool.
+    /// With `off`, a hot product can take every connection, as in an ordinary application [default:
+    /// on, but off in `compare --rate`]
+    #[arg(
+        long,
+        env = "LOCKLAB_WAITER_LIMIT",
+        hide_short_help = true,
+        value_name = "on|off",
+        hide_possible_values = true
+    )]
+    waiter_limit: Option<Switch>,
+
     /// Embedded servers to start, separated by commas. An embedded server is a backend that Locklab
     /// starts and stops for you. If you set a backend's URL, Locklab uses that URL instead of
     /// starting a server. If the list is empty, Locklab starts no server except its default Redis
@@ -295,7 +307,21 @@ pub enum LogFormat {
     Json,
 }
 
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+enum Switch {
+    On,
+    Off,
+}
+
 impl Config {
+    /// Whether `--waiter-limit` is on. `compare --rate` predicts an application, whose pool has no
+    /// such limit. Internal to Locklab.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_waiter_limit(&self) -> bool {
+        self.waiter_limit.map_or(self.compare.rates.is_empty(), |it| it == Switch::On)
+    }
+
     /// Whether to start embedded servers of this kind, unless a URL is given.
     #[must_use]
     pub fn embeds(&self, embed: Embed) -> bool {
@@ -425,6 +451,7 @@ impl Config {
     #[must_use]
     pub fn environment(&self) -> Vec<(&'static str, String)> {
         let prefix = self.lock_prefix.as_ref().map(ToString::to_string);
+        let waiter_limit = if self.has_waiter_limit() { Switch::On } else { Switch::Off };
         let mut variables = self.databases.environment();
         variables.extend(self.tls.environment());
         variables.extend(self.redis.environment());
@@ -450,6 +477,7 @@ impl Config {
             ("LOCKLAB_ZOOKEEPER_TIMEOUT", micros(self.zookeeper_timeout)),
             ("LOCKLAB_ZOOKEEPER_SESSION_TIMEOUT", micros(self.zookeeper_session_timeout)),
             ("LOCKLAB_COMMAND_TIMEOUT", micros(self.command_timeout)),
+            ("LOCKLAB_WAITER_LIMIT", name(&waiter_limit)),
             ("LOCKLAB_LATENCY", self.latency.to_string()),
             ("LOCKLAB_MAX_IN_FLIGHT", self.max_in_flight.to_string()),
             ("LOCKLAB_HISTORY", self.history.to_string()),

@@ -105,6 +105,9 @@ pub fn with_inherited_flags(command: Command) -> Command {
                 arg.help("IP address and port of the Locklab server to check")
             }
             "latency" if is_scenario(&name) && supports_latency(&name) => arg,
+            "waiter_limit" | "postgres_pool_size" | "mysql_pool_size" if name == "compare" => {
+                arg.hide_short_help(false)
+            }
             _ => hide(arg),
         };
         let subcommand = subcommand.args(inherited.into_iter().map(adapt));

@@ -419,6 +419,7 @@ async fn database(
             SqlOptions { url: endpoint.url.clone(), pool_size, timeout: args.sql_timeout, needs };
         let metrics = exporter.backend(kind, name);
         let client = SqlClient::connect(dialect, &options, metrics).await;
+        let client = client.map(|it| it.with_waiter_limit(config.has_waiter_limit()));
         client.map(Arc::new).map_err(|error| match dialect {
             Dialect::Postgres => LabError::PostgresUrl(error),
             Dialect::MySql => LabError::MySqlUrl(error),

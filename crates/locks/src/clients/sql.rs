@@ -108,6 +108,7 @@ pub struct SqlClient {
     dialect: Dialect,
     pool: Pool,
     pool_size: u32,
+    has_waiter_limit: bool,
     sessions: Mutex<Sessions>,
     timeout: Duration,
     needs: Requirements,
@@ -181,6 +182,7 @@ impl SqlClient {
             dialect,
             pool,
             pool_size,
+            has_waiter_limit: true,
             sessions,
             timeout,
             needs,
@@ -206,6 +208,22 @@ impl SqlClient {
     #[must_use]
     pub fn pool_size(&self) -> u32 {
         self.pool_size
+    }
+
+    /// Turns the waiter limit on or off. Without it, the waiters of one lock can take every
+    /// connection, as in an ordinary pool. Internal to Locklab.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_waiter_limit(mut self, is_on: bool) -> Self {
+        self.has_waiter_limit = is_on;
+        self
+    }
+
+    /// Whether waiters need admission before they take a connection. Internal to Locklab.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_waiter_limit(&self) -> bool {
+        self.has_waiter_limit
     }
 
     /// The longest wait for an answer.

@@ -177,7 +177,7 @@ impl Rows {
         until: Instant,
         read_mode: ReadMode,
     ) -> Result<Option<Permit>, BackendError> {
-        if read_mode == ReadMode::Plain {
+        if read_mode == ReadMode::Plain || !self.client.has_waiter_limit() {
             return Ok(None);
         }
         let products = order.items.iter().map(|item| item.product.clone()).collect();

@@ -125,13 +125,17 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
                 (self.admission.try_admit(names), session)
             }
             Some(WaitLimit { until, gone: cancel_token }) => {
-                let Some(permit) = self.admission.admit(names, until, cancel_token).await else {
-                    return Ok(None);
-                };
+                let mut permit = None;
+                if self.client.has_waiter_limit() {
+                    permit = self.admission.admit(names, until, cancel_token).await;
+                    if permit.is_none() {
+                        return Ok(None);
+                    }
+                }
                 let session = self.client.session_unless_exhausted(until);
                 let session = cancel_token.run_until_cancelled(session).await;
                 let Some(session) = session else { return Ok(None) };
-                (Some(permit), session?)
+                (permit, session?)
             }
         };
         let locks = 0;
