@@ -9,6 +9,7 @@ use clap::{
 use tokio::time::Duration;
 
 use super::{
+    compare,
     lock_flag::StrategyFilter,
     output::OutputArgs,
     parsers::{expected_duration, positive_duration, random, seed},
@@ -91,16 +92,17 @@ pub struct HoldsFormat {
 }
 
 impl HoldsFormat {
-    /// Adds the flags to a subcommand, if it is `choose-ttl`.
+    /// Adds the flags to a subcommand, if it has `--holds`.
     pub(super) fn augment(subcommand: Command) -> Command {
-        if subcommand.get_name() != NAME {
-            return subcommand;
-        }
+        let (conflicts, order): (&[&str], _) = match subcommand.get_name() {
+            NAME => (&MEASUREMENT_FLAGS, 0),
+            compare::NAME => (&compare::WORK_FLAGS, 2),
+            _ => return subcommand,
+        };
         let flag = |name: &'static str| {
             // clap waives `requires` if a flag that conflicts with `--holds` is present.
-            let flag =
-                Arg::new(name).long(name).requires("holds").conflicts_with_all(MEASUREMENT_FLAGS);
-            flag.help_heading(None::<&str>).display_order(0)
+            let flag = Arg::new(name).long(name).requires("holds").conflicts_with_all(conflicts);
+            flag.help_heading(None::<&str>).display_order(order)
         };
         let column = flag("column").value_name("NAME").help(
             "The column, JSON field or k6 metric that contains your lock hold times. Give a \
@@ -126,7 +128,8 @@ impl HoldsFormat {
     }
 
     pub(super) fn from_matches(matches: &ArgMatches) -> Self {
-        let value = |flag| matches.subcommand_matches(NAME)?.get_one::<String>(flag).cloned();
+        let own = [NAME, compare::NAME].into_iter().find_map(|it| matches.subcommand_matches(it));
+        let value = |flag| own?.get_one::<String>(flag).cloned();
         let decimal_mark = value("decimal-mark").map(|it| if it == "comma" { ',' } else { '.' });
         Self { column: value("column"), unit: value("unit"), decimal_mark }
     }

@@ -1,19 +1,23 @@
 //! The flags of `locklab compare`.
 
-use std::ops::RangeInclusive;
+use std::{ops::RangeInclusive, path::PathBuf};
 
-use clap::{Arg, ArgMatches, Args, Command, parser::ValueSource};
+use clap::{Arg, ArgMatches, Args, Command, parser::ValueSource, value_parser};
 use tokio::time::Duration;
 
 use super::{
     lock_flag::StrategyFilter,
     output::OutputArgs,
-    parsers::{policy, positive_duration, processes, random, seed, ttl, work_in_micros},
+    parsers::{
+        expected_duration, policy, positive_duration, processes, random, seed, ttl, work_in_micros,
+    },
 };
 use locklab_locks::wait::RetryPolicy;
 use locklab_shop::{number, strategy::StrategyId};
 
-const NAME: &str = "compare";
+pub(super) const NAME: &str = "compare";
+/// The flags that `--holds` replaces.
+pub(super) const WORK_FLAGS: [&str; 2] = ["work", "delay"];
 /// The default retry policies: one of each kind. The other policies are variants of a back-off.
 const POLICIES: &str = "none,fixed,jitter,notify,fifo";
 /// The shortest and the longest time for which one combination is measured.
@@ -21,6 +25,8 @@ const DURATION_RANGE: RangeInclusive<Duration> =
     Duration::from_millis(50)..=Duration::from_secs(300);
 /// The lowest and the highest arrival rate, in purchases per second.
 const RATES: RangeInclusive<f64> = 0.1..=100_000.0;
+/// The longest `--wait`, which bounds how long a run outlasts its duration.
+const WAIT_MAX: Duration = Duration::from_secs(600);
 /// A store keeps the histories of this many products, and each audit needs one.
 const PRODUCTS_MAX: u32 = 100;
 /// The maximum number of clients. Each sends purchases in a loop.
@@ -98,6 +104,14 @@ pub struct CompareOptions {
     pub works: Vec<Duration>,
     /// The value of `--products`.
     pub products: Option<u32>,
+    /// The value of `--wait`.
+    pub wait: Option<Duration>,
+    /// The value of `--max-retries`.
+    pub max_retries: Option<u32>,
+    /// The value of `--holds`.
+    pub holds: Option<PathBuf>,
+    /// The flags of the pools whose size the user has set, also by a variable.
+    pub sized_pools: Vec<&'static str>,
     /// Whether `--retry` was given.
     pub has_retry: bool,
     /// Whether `--duration` was given.
@@ -127,23 +141,56 @@ impl CompareOptions {
             .value_parser(number::between::<u32>(1, PRODUCTS_MAX))
             .default_value("1")
             .help("Number of products. Each purchase picks one at random");
-        subcommand.args([rate, products]).mut_args(|flag| match flag.get_id().as_str() {
-            "rate" | "concurrency" | "work" | "delay" => {
-                let help = flag.get_help().map(ToString::to_string).unwrap_or_default();
-                let help = format!("{help}. To sweep several values, separate them with commas");
-                flag.value_delimiter(',').help(help)
+        let wait = flag("wait").value_name("WAIT").value_parser(wait).help(
+            "How long a client may wait for the lock in total (default unit: ms). By default, this \
+             is --duration plus --ttl. With --rate, it is --duration, but from 2s to 10s",
+        );
+        let max_retries = flag("max-retries")
+            .value_name("MAX_RETRIES")
+            .value_parser(number::between::<u32>(0, 100_000))
+            .help(
+                "Maximum number of retries per purchase. The first attempt does not count as a \
+                 retry. By default, only --wait limits the retries",
+            );
+        let holds = flag("holds")
+            .value_name("FILE")
+            .value_parser(value_parser!(PathBuf))
+            .conflicts_with_all(WORK_FLAGS)
+            .help(
+                "File with lock hold times from your own system, in any format that `locklab \
+                 choose-ttl` reads, or `-` for standard input. Each purchase draws its work from \
+                 this file, instead of --work. This flag needs --rate",
+            );
+        subcommand.args([rate, products, wait, max_retries, holds]).mut_args(|flag| {
+            match flag.get_id().as_str() {
+                "rate" | "concurrency" | "work" | "delay" => {
+                    let help = flag.get_help().map(ToString::to_string).unwrap_or_default();
+                    let help =
+                        format!("{help}. To sweep several values, separate them with commas");
+                    flag.value_delimiter(',').help(help)
+                }
+                _ => flag,
             }
-            _ => flag,
         })
     }
 
     pub(super) fn from_matches(matches: &ArgMatches) -> Self {
         let Some(own) = matches.subcommand_matches(NAME) else { return Self::default() };
+        let is_set = |flag| matches.value_source(flag) > Some(ValueSource::DefaultValue);
+        let pools = [
+            ("postgres_pool_size", "--postgres-pool-size"),
+            ("mysql_pool_size", "--mysql-pool-size"),
+            ("redis_pool_size", "--redis-pool-size"),
+        ];
         Self {
             rates: given(own, "rate"),
             concurrencies: given(own, "concurrency"),
             works: [given(own, "work"), given(own, "delay")].concat(),
             products: own.get_one("products").copied(),
+            wait: own.get_one("wait").copied(),
+            max_retries: own.get_one("max-retries").copied(),
+            holds: own.get_one("holds").cloned(),
+            sized_pools: pools.into_iter().filter(|it| is_set(it.0)).map(|it| it.1).collect(),
             has_retry: is_given(own, "retry"),
             has_duration: is_given(own, "duration"),
         }
@@ -166,6 +213,13 @@ fn rate(text: &str) -> Result<f64, String> {
     rate.filter(|rate| RATES.contains(rate)).ok_or_else(|| {
         let (min, max) = RATES.into_inner();
         format!("expected purchases per second, from {min} to {max}, such as 400 or 100,200,400")
+    })
+}
+
+fn wait(text: &str) -> Result<Duration, String> {
+    let wait = positive_duration(text).ok().filter(|wait| *wait <= WAIT_MAX);
+    wait.ok_or_else(|| {
+        expected_duration(&format!("above 0 and of at most {WAIT_MAX:?}, such as 10s"))
     })
 }
 

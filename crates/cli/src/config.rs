@@ -93,7 +93,7 @@ pub struct Config {
     #[arg(skip)]
     pub stop: CancellationToken,
 
-    /// How `choose-ttl` reads the file of `--holds`.
+    /// How the file of `--holds` is read.
     #[arg(skip)]
     pub holds_format: HoldsFormat,
 
@@ -171,13 +171,7 @@ pub struct Config {
     /// Whether the waiters for a row lock or an advisory lock may take only part of an SQL pool.
     /// With `off`, a hot product can take every connection, as in an ordinary application [default:
     /// on, but off in `compare --rate`]
-    #[arg(
-        long,
-        env = "LOCKLAB_WAITER_LIMIT",
-        hide_short_help = true,
-        value_name = "on|off",
-        hide_possible_values = true
-    )]
+    #[arg(long, env = "LOCKLAB_WAITER_LIMIT", hide_short_help = true)]
     waiter_limit: Option<Switch>,
 
     /// Embedded servers to start, separated by commas. An embedded server is a backend that Locklab

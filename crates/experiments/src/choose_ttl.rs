@@ -3,22 +3,20 @@
 
 mod checks;
 mod confidence_intervals;
-mod hold_times;
+pub mod hold_times;
 mod workloads;
 
-use std::io;
-
 use rand::{SeedableRng, rngs::SmallRng};
-use tokio::{task, time::Duration};
+use tokio::time::Duration;
 
 use self::{
     checks::{Samples, WORK_CAP, ttl},
-    hold_times::Work,
+    hold_times::{STOPPED, Work},
     workloads::millis,
 };
 use crate::{Harness, Progress, ScenarioError, harness::settings::Settings};
 use locklab_cli::{ChooseTtlArgs, Config};
-use locklab_hold_times::{HoldTimes, Options};
+use locklab_hold_times::HoldTimes;
 use locklab_report::{Part, Report, counted, summary::short};
 use locklab_shop::measure::sample;
 
@@ -30,9 +28,6 @@ const WORKS_PER_UNIT: usize = 4;
 /// The hold time percentiles that are tested as TTLs.
 const TRIAL_QUANTILES: [(&str, f64); 3] = [("p50", 0.5), ("p90", 0.9), ("p99", 0.99)];
 
-/// The error if a signal comes before there is anything to report.
-const STOPPED: &str = "interrupted before anything was measured";
-
 /// Where hold times come from.
 enum Source {
     /// They are measured here, with work from this distribution.
@@ -42,20 +37,8 @@ enum Source {
 }
 
 pub async fn run(config: &Config, args: &ChooseTtlArgs) -> Result<Report, ScenarioError> {
-    let source = match args.holds.clone() {
-        Some(path) => {
-            // Read on a blocking thread: the input may never end, and a signal must still stop the
-            // process.
-            let format = config.holds_format.clone();
-            let read = task::spawn_blocking(move || {
-                let column = format.column.as_deref();
-                let unit = format.unit.as_deref();
-                hold_times::read(&path, Options { column, unit, decimal_mark: format.decimal_mark })
-            });
-            let read = config.stop.run_until_cancelled(read).await;
-            let read = read.ok_or_else(|| ScenarioError::NotMeasured(STOPPED.to_owned()))?;
-            Source::Imported(read.map_err(io::Error::from)??)
-        }
+    let source = match &args.holds {
+        Some(path) => Source::Imported(hold_times::load(config, path).await?),
         None => Source::Sampled(Work::between(args.work_p50, args.work_p99)?),
     };
     // Nothing is recorded in the history, because the receipts have all that is needed.
@@ -87,9 +70,8 @@ async fn choose(
         Source::Imported(holds) => given(harness, args, holds).await?,
     };
     checks::quantiles(&samples, &mut part);
-    if let Source::Imported(HoldTimes { millis, column, unit, skipped, .. }) = source {
-        let row = vec![column.clone(), unit.clone(), millis.len().to_string(), skipped.describe()];
-        part.table("Input", &["column", "unit", "rows read", "rows skipped"], vec![row]);
+    if let Source::Imported(holds) = source {
+        part.tables.push(hold_times::input_table(holds));
     }
     settings.show(&mut part);
     let (risks, mut answer, chosen) = checks::risks(&samples);

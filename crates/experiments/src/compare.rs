@@ -7,39 +7,51 @@ mod bottleneck;
 mod capacity;
 pub mod checks;
 mod handoff_latency;
+mod holds;
 pub mod load;
+mod ranking;
 mod report;
+mod settings;
 mod sweep;
 mod sweep_point;
 mod sweep_report;
 mod traffic;
 
-use rand::{SeedableRng, rngs::SmallRng, seq::SliceRandom};
+use rand::{RngExt, SeedableRng, rngs::SmallRng, seq::SliceRandom};
 use serde_json::{Value, json};
 use tokio::time::Duration;
 
 use self::{
     benchmark_run::Sample,
     load::{Cell, Load},
-    sweep::Sweep,
+    ranking::{Ranking, Series},
+    sweep::{Axis, Sweep},
 };
 use super::{
     Harness, Progress, ScenarioError,
     harness::{
         progress, race,
-        settings::{self, Settings},
+        settings::{Settings, unrecorded},
     },
 };
 use locklab_cli::{CompareArgs, Config, each_once};
 use locklab_locks::wait::RetryPolicy;
 use locklab_report::{Part, Report};
-use locklab_shop::strategy_key::StrategyKey;
+use locklab_shop::{
+    strategy::{Expected, server::Backend},
+    strategy_key::StrategyKey,
+};
+
+/// The end of an answer for which a Redis lock woke its waiters only by default.
+const POLLING_NOTE: &str = "This assumes that a release wakes the next client (retry=notify). Most \
+    Redis lock libraries poll instead, and have a far higher p99. For the flags of yours, see \
+    docs/capacity.md#your-library.";
 
 pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, ScenarioError> {
     let locks = config.strategies(&args.lock);
     let policies = each_once(&args.retry);
     let seed = args.seed;
-    let (load, sweep) = sweep::read(args, &config.compare)?;
+    let (load, sweep) = sweep::read(args, config).await?;
     let loads = sweep.as_ref().map_or_else(|| vec![load], |it| it.loads.clone());
     let has_own_policy = sweep.is_some() && !config.compare.has_retry;
     if let Some(sweep) = &sweep {
@@ -67,9 +79,9 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, Scenario
         }
         parts.push((lock, part));
     }
-    let settings = Settings::default();
+    let recorded = Vec::from_iter(loads.iter().map(|&load| (load, Settings::default())));
     let (samples, failures) =
-        settings.record(measure(&harness, &loads, (args.runs, seed), &cells)).await;
+        measure(&harness, sweep.as_ref(), &recorded, (args.runs, seed), &cells).await;
     harness.close().await;
     for (lock, mut part) in parts {
         let own: Vec<&Sample> = samples.iter().filter(|it| it.cell.lock == lock).collect();
@@ -87,18 +99,40 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, Scenario
         report.parts.push(part);
     }
     if !samples.is_empty() {
-        let (answer, mut part) = match &sweep {
-            Some(sweep) => sweep_report::of(sweep, &cells, &samples),
+        let sized_pools = &config.compare.sized_pools;
+        let (mut answer, mut part, shown): (_, _, Vec<&str>) = match &sweep {
+            Some(sweep) => {
+                let all = Series::all(&cells, &loads, &samples, sized_pools);
+                let (answer, part) = sweep_report::of(sweep, &cells, &samples, &all);
+                (answer, part, all.iter().filter_map(|it| it.retry).collect())
+            }
             None => {
-                let part = report::side_by_side(&locks, &policies, &load, &samples);
-                (report::answer(&samples, &load), part)
+                // Runs are pooled if the policy has no effect.
+                let mut ranked = cells.clone();
+                ranked
+                    .dedup_by(|one, other| one.lock == other.lock && !one.lock.row().heeds_retry());
+                let all = Series::all(&ranked, &loads, &samples, sized_pools);
+                let ranking = Ranking::new(Axis::Concurrency, &all);
+                let part = report::side_by_side(&cells, &policies, &load, &samples, &ranking);
+                (report::answer(&ranking), part, policies.iter().map(|it| it.name()).collect())
             }
         };
-        settings.show(&mut part);
+        if has_own_policy && cells.iter().any(is_notified_redis_lock) {
+            answer = answer.map(|it| format!("{it} {POLLING_NOTE}"));
+        }
+        part.tables.extend(settings::table(config, sweep.as_ref(), &recorded, &cells, &shown));
         report.answer = answer;
         report.parts.push(part);
     }
     Ok(report)
+}
+
+fn is_notified_redis_lock(cell: &Cell) -> bool {
+    let row = cell.lock.row();
+    let is_in_redis = matches!(row.backend, Backend::Redis | Backend::Redlock)
+        && row.expected != Expected::ExactOnOneServer
+        && cell.lock.own_backend().is_none();
+    cell.policy == RetryPolicy::Notify && row.has_lock() && is_in_redis
 }
 
 fn evidence(sample: &Sample, sweep: Option<&Sweep>) -> Value {
@@ -124,7 +158,7 @@ pub async fn warm_up(
     load: &Load,
 ) -> Result<(), ScenarioError> {
     let cell = Cell { lock, policy: RetryPolicy::Fixed };
-    settings::unrecorded(race::run(harness, cell.warm_up(harness, load).await?, 1)).await?;
+    unrecorded(race::run(harness, cell.warm_up(harness, load).await?, 1)).await?;
     Ok(())
 }
 
@@ -132,23 +166,32 @@ pub async fn warm_up(
 /// alike. Also returns the failures and their strategies.
 async fn measure(
     harness: &Harness,
-    loads: &[Load],
+    sweep: Option<&Sweep>,
+    loads: &[(Load, Settings)],
     (runs, seed): (u32, u64),
     cells: &[Cell],
 ) -> (Vec<Sample>, Vec<(StrategyKey, String)>) {
-    let mut cells: Vec<(Cell, &Load)> =
+    let mut cells: Vec<(Cell, &(Load, Settings))> =
         cells.iter().flat_map(|&cell| loads.iter().map(move |load| (cell, load))).collect();
     let mut samples = Vec::new();
     let mut failures = Vec::new();
     let mut rng = SmallRng::seed_from_u64(seed);
+    // Drawn, because with `seed + run`, adjacent seeds would share runs.
+    let seeds: Vec<u64> = (0..runs).map(|_| rng.random()).collect();
+    let holds = sweep.and_then(|it| it.holds.as_ref());
     let bar = Progress::bar(u64::from(runs) * cells.len() as u64, "Comparing strategies");
-    for run in 1..=runs {
+    for (run, seed) in (1..).zip(seeds) {
         cells.shuffle(&mut rng);
-        for &(cell, load) in &cells {
-            let name = cell.name();
+        for &(cell, (load, settings)) in &cells {
+            let name = match sweep {
+                Some(_) if !cell.lock.row().heeds_retry() => cell.lock.row().name.to_owned(),
+                _ => cell.name(),
+            };
+            let name =
+                name + &sweep.map(|it| format!(" at {}", it.axis.words(load))).unwrap_or_default();
             bar.set_message(format!("Measuring {name}, run {run} of {runs}"));
-            let seed = seed.wrapping_add(run.into());
-            let measured = harness.until_stopped(cell.measure(harness, load, run, seed)).await;
+            let measure = settings.record(cell.measure(harness, load, holds, run, seed));
+            let measured = harness.until_stopped(measure).await;
             let Some(measured) = measured else { return (samples, failures) };
             match measured {
                 Ok(sample) => samples.push(sample),

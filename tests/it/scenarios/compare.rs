@@ -63,6 +63,8 @@ async fn each_combination_is_measured_and_the_control_is_caught() {
     let (settings, tables) = tables.split_last().unwrap();
     assert_eq!(settings["rows"][0][3], "none, notify");
     assert_eq!(list(quick, "rows").len(), 3, "one row for each strategy: {quick:#}");
+    assert_eq!(quick["columns"][4], "failed");
+    assert_ne!(tables[0]["rows"][2][5], "0%", "most clients of `safe` give up without retries");
     assert_eq!(quick["rows"][2][0], "none", "an unsafe strategy comes last: {quick:#}");
     let title = side_by_side["title"].as_str().unwrap();
     assert!(title.starts_with("Comparison of 3 strategies: "), "{title}");

@@ -1,7 +1,10 @@
 //! `locklab compare` with `--rate`, `--products` or a list. A sleep never ends early, so the work
 //! gives every latency a lower bound on any machine.
 
+use std::fs;
+
 use serde_json::{Value, json};
+use tempfile::NamedTempFile;
 
 use crate::support::{
     binary::{command, command_of, example, expect_report, list, output, text, usage_error},
@@ -20,6 +23,16 @@ fn column<'a>(report: &'a Value, table: &str, column: &str) -> Vec<&'a str> {
     let table = tables.iter().find(|it| it["id"] == table).unwrap();
     let index = list(table, "column_ids").iter().position(|it| it == column).unwrap();
     list(table, "rows").iter().map(|row| row[index].as_str().unwrap()).collect()
+}
+
+fn answer(report: &Value) -> &str {
+    report["answer"].as_str().unwrap()
+}
+
+fn holds(content: &str) -> NamedTempFile {
+    let file = NamedTempFile::new().unwrap();
+    fs::write(&file, content).unwrap();
+    file
 }
 
 fn numbers(value: &Value, key: &str) -> Vec<f64> {
@@ -43,6 +56,69 @@ async fn every_strategy_gets_the_same_arrivals_and_every_product_an_audit() {
     assert_eq!(safe["sold"], sold.iter().sum::<i64>());
     let charts = list(&report["parts"][2], "pictures").iter().map(|it| &it["y"]);
     assert_eq!(json!(Vec::from_iter(charts)), json!(["ms", "sold/s"]));
+    assert!(answer(&report).ends_with("docs/capacity.md#your-library."), "{}", answer(&report));
+}
+
+#[tokio::test]
+async fn adjacent_seeds_share_no_run() {
+    let arrivals = async |seed| {
+        let flags = ["compare", "--json", "--lock=atomic", "--rate=100", "--duration=50ms", seed];
+        let report = expect_report(command(&flags)).await;
+        let runs = list(&report["parts"][0], "evidence").iter();
+        Vec::from_iter(runs.map(|it| it["traffic"]["arrivals_ms"].clone()))
+    };
+    let (first, second) = tokio::join!(arrivals("--seed=1"), arrivals("--seed=2"));
+    assert!(first.len() == 3 && first.iter().all(|it| !second.contains(it)), "{first:?}");
+}
+
+/// The first client holds the lock until all others have given up.
+#[tokio::test]
+async fn clients_give_up_at_either_limit() {
+    let load = ["--lock=safe", "--retry=fixed", "--rate=100", "--work=1s", "--duration=50ms"];
+    let run = async |limit| report(&[&load[..], &[limit]].concat()).await;
+    let (tries, wait) = tokio::join!(run("--max-retries=2"), run("--wait=20ms"));
+    assert_eq!(column(&tries, "settings", "max-retries"), ["2"]);
+    assert_eq!(column(&wait, "settings", "wait"), ["20ms"]);
+    let [tries, wait] = [&tries, &wait].map(|it| &it["parts"][0]["evidence"][0]["traffic"]);
+    assert!((1..=10).contains(&tries["retries"].as_u64().unwrap()), "{tries}");
+    assert!(wait["turned_away"].as_u64().unwrap() >= 3, "two more fit in the default: {wait}");
+}
+
+#[tokio::test]
+async fn every_strategy_draws_the_same_holds() {
+    let file = holds("id;hold\n1;0,002\n2;0,009\n");
+    let flags =
+        ["--lock=mutex,atomic", "--rate=100", "--duration=200ms", "--column=hold", "--unit=s"];
+    let report = report(&[&flags[..], &["--holds", file.path().to_str().unwrap()]].concat()).await;
+    let [mutex, atomic] = [0, 1].map(|part| &report["parts"][part]["evidence"][0]);
+    let works = numbers(&mutex["traffic"], "works_ms");
+    assert_eq!(works, numbers(&atomic["traffic"], "works_ms"));
+    assert_eq!(works.iter().sum::<f64>(), 10.0 * (2.0 + 9.0));
+    let latencies = numbers(&atomic["traffic"], "latencies_ms");
+    assert!(latencies.iter().zip(&works).all(|(latency, work)| latency >= work), "{atomic}");
+    assert!(column(&report, "settings", "work")[0].starts_with("from "));
+    assert_eq!(column(&report, "input", "rows-read"), ["2"]);
+    assert!(!answer(&report).contains("libraries"), "`mutex` is no Redis lock");
+}
+
+/// Half of the holds outlast the TTL, although their mean does not.
+#[tokio::test]
+async fn oversell_after_a_drawn_hold_is_expected_but_cannot_win() {
+    let file = holds("1\n380\n");
+    let flags = ["compare", "--json", "--seed=7", "--runs=1", "--lock=safe,atomic", "--ttl=200ms"];
+    let more = ["--rate=100", "--duration=60ms", "--holds", file.path().to_str().unwrap()];
+    let report = expect_report(command(&[&flags[..], &more].concat())).await;
+    assert_eq!(report["parts"][0]["checks"][0]["id"], "oversell-detected");
+    let expected = "`safe` oversold, because a hold of 380ms outlasted the TTL of 200ms";
+    assert!(answer(&report).contains(expected), "{}", answer(&report));
+    assert_eq!(column(&report, "capacity", "strategy"), ["atomic", "safe"]);
+}
+
+#[test]
+fn holds_above_the_limit_are_rejected() {
+    let file = holds("12\n20001\n");
+    let error = usage_error(&["compare", "--rate=1", "--holds", file.path().to_str().unwrap()]);
+    assert!(error.contains("the limit is 20 s, but the file has 1 hold time above"), "{error}");
 }
 
 /// The 40 arrivals of 200 ms need the lock for 800 ms.
@@ -84,9 +160,34 @@ async fn small_pool_is_not_blamed_on_the_lock() {
     let report = report(&[&load[..], &more].concat()).await;
     let usage = &report["parts"][0]["evidence"][0]["traffic"]["usage"];
     assert!(usage["pool_waiters"]["--postgres-pool-size"].as_f64().unwrap() > 1.0, "{usage}");
-    // On a stalled machine, the note names the generator instead.
-    assert!(column(&report, "sweep", "note")[0].starts_with("At 100/s, limited by "), "{report:#}");
-    assert!(report["answer"].as_str().unwrap().starts_with("`postgres-row` has no result"));
+    let settings =
+        ["retry", "pool-size", "waiter-limit"].map(|id| column(&report, "settings", id)[0]);
+    assert_eq!(settings, ["–", "1", "off"]);
+    // On a stalled machine, the generator is the limit.
+    if !answer(&report).contains("has no result") {
+        assert_eq!(column(&report, "capacity", "breaks-at"), ["100"]);
+        assert_eq!(column(&report, "capacity", "cause"), ["a connection pool"]);
+        assert!(column(&report, "sweep", "note")[0].contains("--postgres-pool-size"));
+    }
+}
+
+/// With the waiter limit, the clients of one product take one of the two connections of a process.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn waiter_limit_and_pool_waits_reach_child_processes() {
+    let postgres = Postgres::shared().await;
+    let load = ["--concurrency=2,12", "--processes=2", "--work=50ms", "--duration=500ms"];
+    let pool = ["--postgres-pool-size=2", "--postgres-url", &postgres.url];
+    for lock in ["--lock=postgres-row", "--lock=postgres-advisory"] {
+        for (limit, is_full) in [("--waiter-limit=on", false), ("--waiter-limit=off", true)] {
+            let report = report(&[&load[..], &pool, &[lock, limit]].concat()).await;
+            let mut runs = list(&report["parts"][0], "evidence").iter();
+            let usage = &runs.find(|it| it["value"] == 12.0).unwrap()["traffic"]["usage"];
+            let waiters = usage["pool_waiters"]["--postgres-pool-size"].as_f64().unwrap();
+            assert_eq!(waiters > 2.5, is_full, "{lock} {limit}: {usage}");
+        }
+    }
 }
 
 #[tokio::test]
@@ -133,6 +234,14 @@ fn bad_values_and_combinations_name_the_fix() {
         ("--rate=100 --processes=2", "Remove --processes"),
         ("--rate=1,2 --work=1,2", "only one of --rate, --concurrency and --work"),
         ("--concurrency=1,2 --delay=1,2", "only one of --rate, --concurrency and --work"),
+        ("--wait=0", "above 0 and of at most 600s"),
+        ("--wait=601s", "above 0 and of at most 600s"),
+        ("--max-retries=-1", "from 0 to 100000"),
+        ("--waiter-limit=5", "on, off"),
+        ("--holds=file", "--holds needs --rate"),
+        ("--rate=1 --holds=file --work=5", "cannot be used with"),
+        ("--rate=1 --holds=missing", "Specify a readable file"),
+        ("--rate=1 --unit=s", "--holds <FILE>"),
         ("--duration=21s", "at most 20s without --rate"),
         ("--rate=1,100 --duration=100ms", "has no arrival"),
         ("--rate=100000 --duration=6s", "the limit is 500000"),

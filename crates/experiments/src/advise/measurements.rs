@@ -53,9 +53,12 @@ fn load(case: &Case) -> Load {
         products: 1,
         duration: RACE,
         work: case.work.min(WORK_MAX),
+        tail: None,
         ttl: case.ttl.max(TTL_MIN),
         base: Duration::from_millis(5),
         cap: Duration::from_millis(100),
+        wait: None,
+        max_retries: None,
         processes: if case.processes == Spread::Many { PROCESSES } else { 1 },
     }
 }
@@ -137,7 +140,7 @@ async fn race(
     if load.processes == 1 {
         compare::warm_up(harness, cell.lock, load).await?;
     }
-    cell.measure(harness, load, 1, seed).await
+    cell.measure(harness, load, None, 1, seed).await
 }
 
 /// Whether the strategy guarantees safety with a paused holder in this use case.

@@ -8,18 +8,43 @@ use std::{
 
 use rand::{rngs::SmallRng, seq::IndexedRandom};
 use rand_distr::{Distribution, LogNormal};
-use tokio::time::Duration;
+use tokio::{task, time::Duration};
 
 use crate::ScenarioError;
+use locklab_cli::Config;
 use locklab_hold_times::{BYTES_MAX, HoldTimes, Options};
+use locklab_report::Table;
 
 /// The 99th percentile of the standard normal distribution.
 const Z_99: f64 = 2.326_347_874;
 /// Work takes at most this many times its 99th percentile, so that a run ends.
 const WORK_MAX: u32 = 10;
 
-/// Reads hold times from a file. `-` is standard input.
-pub fn read(path: &Path, options: Options<'_>) -> Result<HoldTimes, ScenarioError> {
+/// The error if a signal comes before there is anything to report.
+pub const STOPPED: &str = "interrupted before anything was measured";
+
+/// Reads the file of `--holds`. `-` is standard input.
+pub async fn load(config: &Config, path: &Path) -> Result<HoldTimes, ScenarioError> {
+    let path = path.to_owned();
+    let format = config.holds_format.clone();
+    // Read on a blocking thread: the input may never end, and a signal must still stop the process.
+    let read = task::spawn_blocking(move || {
+        let column = format.column.as_deref();
+        let unit = format.unit.as_deref();
+        read(&path, Options { column, unit, decimal_mark: format.decimal_mark })
+    });
+    let read = config.stop.run_until_cancelled(read).await;
+    let read = read.ok_or_else(|| ScenarioError::NotMeasured(STOPPED.to_owned()))?;
+    read.map_err(io::Error::from)?
+}
+
+/// How the file was read.
+pub fn input_table(HoldTimes { millis, column, unit, skipped, .. }: &HoldTimes) -> Table {
+    let row = vec![column.clone(), unit.clone(), millis.len().to_string(), skipped.describe()];
+    Table::new("Input", &["column", "unit", "rows read", "rows skipped"], vec![row])
+}
+
+fn read(path: &Path, options: Options<'_>) -> Result<HoldTimes, ScenarioError> {
     let usage_error =
         |what: String| ScenarioError::Usage(format!("--holds {}: {what}", path.display()));
     // One byte more than the limit tells a file that is too large from one that fits.

@@ -10,7 +10,7 @@ use tokio::{
     time::{Duration, Instant},
 };
 
-use super::load::Load;
+use super::{holds::Holds, load::Load};
 use crate::{
     Harness, ScenarioError,
     harness::{
@@ -41,15 +41,33 @@ pub struct GeneratorLag {
     pub unsent: usize,
 }
 
-/// When each client arrives, and the index of its product.
+#[derive(Debug, Clone, Copy)]
+pub struct Arrival {
+    /// The time from the start of the run.
+    pub offset: Duration,
+    /// The index of the product.
+    pub product: usize,
+    pub work: Duration,
+    /// The seed of the client's retry jitter.
+    seed: u64,
+}
+
+/// The clients of one run, in order. There are none without a rate.
 ///
 /// Sorted uniform times are a Poisson process with a given number of arrivals. Fixing that number
 /// keeps a short run from offering another rate than the user asked for.
-fn schedule(load: &Load, rng: &mut SmallRng) -> Vec<(Duration, usize)> {
-    let arrival =
-        |_| (load.duration.mul_f64(rng.random()), rng.random_range(0..load.products as usize));
-    let mut arrivals: Vec<(Duration, usize)> = (0..load.arrivals()).map(arrival).collect();
-    arrivals.sort_unstable();
+pub fn schedule(load: &Load, holds: Option<&Holds>, seed: u64) -> Vec<Arrival> {
+    let mut rng = SmallRng::seed_from_u64(seed);
+    let arrival = |_| Arrival {
+        offset: load.duration.mul_f64(rng.random()),
+        product: rng.random_range(0..load.products as usize),
+        work: load.work,
+        seed: rng.random(),
+    };
+    let mut arrivals: Vec<Arrival> = (0..load.arrivals()).map(arrival).collect();
+    arrivals.sort_by_key(|it| it.offset);
+    let works = holds.map(|it| it.draw(arrivals.len(), &mut rng)).unwrap_or_default();
+    arrivals.iter_mut().zip(works).for_each(|(arrival, work)| arrival.work = work);
     arrivals
 }
 
@@ -57,21 +75,18 @@ fn schedule(load: &Load, rng: &mut SmallRng) -> Vec<(Duration, usize)> {
 /// its scheduled time, so a late start counts as latency.
 pub async fn run(
     harness: &Harness,
-    load: &Load,
     race: &Race,
     products: &[Product],
-    seed: u64,
+    arrivals: &[Arrival],
 ) -> Result<(Purchases, GeneratorLag), ScenarioError> {
-    let mut rng = SmallRng::seed_from_u64(seed);
-    let arrivals = schedule(load, &mut rng);
     settings::note(0, &race.order(&products[0]));
     let mut purchases = Purchases::default();
     let mut lags_ms = Vec::new();
     let mut unsent = 0;
     let mut record = |ended: Result<Ended, JoinError>| {
-        let Ended { entry, is_sent, is_contended, lag } = ended.map_err(io::Error::other)?;
-        purchases.entries.push(entry);
-        purchases.contended += usize::from(is_contended);
+        let Ended { entry, product, is_sent, is_contended, lag } =
+            ended.map_err(io::Error::other)?;
+        purchases.push(entry, product, is_contended);
         unsent += usize::from(!is_sent);
         lags_ms.extend(lag.map(clock::millis));
         Ok::<(), io::Error>(())
@@ -81,9 +96,10 @@ pub async fn run(
     let mut reached_max_in_flight = false;
     let start_ns = clock::now_ns() + START_DELAY.as_nanos() as u64;
     let start = Instant::now() + START_DELAY;
-    for (offset, product) in arrivals {
+    for &Arrival { offset, product, work, seed } in arrivals {
         let mut order = race.order(&products[product]);
-        order.patience.seed = rng.random();
+        order.delay = work;
+        order.patience.seed = seed;
         let due = start + offset;
         if Instant::now() < due {
             precise_timer::sleep_until(due).await;
@@ -96,7 +112,7 @@ pub async fn run(
             pending.join_next().await.map(&mut record).transpose()?;
         }
         let due_ns = start_ns + offset.as_nanos() as u64;
-        let client = Client { order, due, due_ns, is_held_back: reached_max_in_flight };
+        let client = Client { order, product, due, due_ns, is_held_back: reached_max_in_flight };
         pending.spawn(client.purchase(Arc::clone(harness.lab.shop()), race.lock));
     }
     while let Some(ended) = pending.join_next().await {
@@ -110,6 +126,7 @@ pub async fn run(
 
 struct Client {
     order: Order,
+    product: usize,
     due: Instant,
     /// The same time by the machine's clock.
     due_ns: u64,
@@ -119,6 +136,7 @@ struct Client {
 
 struct Ended {
     entry: RunEntry,
+    product: usize,
     is_sent: bool,
     is_contended: bool,
     /// How late it started, unless it was held back.
@@ -127,7 +145,7 @@ struct Ended {
 
 impl Client {
     async fn purchase(self, shop: Arc<Shop>, lock: StrategyKey) -> Ended {
-        let Self { mut order, due, due_ns, is_held_back } = self;
+        let Self { mut order, product, due, due_ns, is_held_back } = self;
         let lag = due.elapsed();
         // The wait counts from the scheduled time, which bounds the run.
         order.patience.wait = order.patience.wait.saturating_sub(lag);
@@ -138,6 +156,7 @@ impl Client {
         };
         Ended {
             entry: RunEntry::new(0, &order, &receipt, due_ns, clock::now_ns()),
+            product,
             is_sent,
             is_contended: is_contended == Some(true),
             lag: (!is_held_back).then_some(lag),
@@ -152,11 +171,13 @@ mod tests {
     #[test]
     fn gaps_are_exponential_and_products_are_independent() {
         let load = Load { rate: Some(4_000.0), products: 4, ..Load::EXAMPLE };
-        let arrivals = schedule(&load, &mut SmallRng::seed_from_u64(7));
+        let arrivals = schedule(&load, None, 7);
         assert_eq!(arrivals.len(), 12_000);
-        let gaps: Vec<f64> =
-            arrivals.windows(2).map(|it| (it[1].0 - it[0].0).as_secs_f64() * 4_000.0).collect();
-        let repeats = arrivals.windows(2).filter(|it| it[0].1 == it[1].1).count();
+        let gaps: Vec<f64> = arrivals
+            .windows(2)
+            .map(|it| (it[1].offset - it[0].offset).as_secs_f64() * 4_000.0)
+            .collect();
+        let repeats = arrivals.windows(2).filter(|it| it[0].product == it[1].product).count();
         for (measured, expected) in [
             (sample::mean(&gaps), 1.0),
             (sample::deviation(&gaps), 1.0),

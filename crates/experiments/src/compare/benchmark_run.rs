@@ -4,12 +4,13 @@
 use futures_util::{StreamExt, TryStreamExt, stream};
 use serde::Serialize;
 use serde_json::Value;
-use tokio::time::Duration;
+use tokio::time::{Duration, Instant};
 
 use super::{
-    arrivals,
-    bottleneck::UsageMeter,
+    arrivals::{self, Arrival},
+    bottleneck::Usage,
     handoff_latency::hand_offs,
+    holds::Holds,
     load::{Cell, Load},
     traffic::Traffic,
 };
@@ -20,6 +21,7 @@ use crate::{
             self,
             buyer_plan::{Plan, shuffled, spread},
             worker_pool::WorkerPool,
+            worker_process::pool_waits,
         },
         settings,
     },
@@ -36,6 +38,9 @@ use locklab_shop::{
 /// How many products are put on sale or audited at once.
 const PRODUCTS_AT_ONCE: usize = 4;
 
+/// The longest retry delay of a warm-up.
+const WARM_UP_DELAY_MAX: Duration = Duration::from_millis(5);
+
 /// The result of one measurement. NaN and `None` mean that a value is not known.
 #[derive(Debug, Serialize)]
 pub struct Sample {
@@ -46,6 +51,9 @@ pub struct Sample {
     /// Only a sweep reports this.
     #[serde(skip)]
     pub traffic: Traffic,
+    /// The longest drawn hold of the products whose audit failed, if each had one above the TTL.
+    #[serde(skip)]
+    pub expired_hold: Option<Duration>,
     /// The number of the run, from 1.
     pub run: u32,
     pub purchases: usize,
@@ -93,6 +101,14 @@ pub struct Sample {
     pub audits: Vec<Value>,
 }
 
+impl Sample {
+    /// Whether this is a run of a strategy with a retry policy. `None` stands for any policy.
+    pub fn is_of(&self, strategy: &str, retry: Option<&str>) -> bool {
+        self.cell.lock.row().name == strategy
+            && retry.is_none_or(|it| it == self.cell.policy.name())
+    }
+}
+
 /// The CPU time so far of Locklab, and of the strategy's backends.
 type CpuTimes = [Option<Duration>; 2];
 
@@ -112,6 +128,7 @@ impl Cell {
         self,
         harness: &Harness,
         load: &Load,
+        holds: Option<&Holds>,
         run: u32,
         seed: u64,
     ) -> Result<Sample, ScenarioError> {
@@ -121,38 +138,44 @@ impl Cell {
             let plan = Plan::new(buyer, race.lock, race.order(&products[0]));
             Plan { until: Some(load.duration), products: products.clone(), ..plan }
         });
+        let arrivals = arrivals::schedule(load, holds, seed);
         let mut generator = None;
         let (purchases, cpu_times, usage) = if load.processes <= 1 {
-            let meter = UsageMeter::start(&harness.lab);
+            let waits = pool_waits(&harness.lab);
+            let started = Instant::now();
             let before = self.cpu_times(&harness.lab, None);
             let purchases = if load.rate.is_some() {
-                let (purchases, lag) = arrivals::run(harness, load, &race, &products, seed).await?;
+                let (purchases, lag) = arrivals::run(harness, &race, &products, &arrivals).await?;
                 generator = Some(lag);
                 purchases
             } else {
                 race::run(harness, plans, 1).await?
             };
             let cpu_times = since(before, self.cpu_times(&harness.lab, None));
-            (purchases, cpu_times, meter.stop(cpu_times))
+            let usage = Usage::new(started.elapsed(), cpu_times, &waits, &pool_waits(&harness.lab));
+            (purchases, cpu_times, usage)
         } else {
             // The first purchases of new processes make connections, and are not counted.
             let warm = spread(self.warm_up(harness, load).await?, load.processes);
             let mut processes = settings::unrecorded(WorkerPool::start(harness, warm)).await?;
             processes.race().await?;
             processes.assign(spread(plans, load.processes)).await?;
-            let meter = UsageMeter::start(&harness.lab);
+            let waits = processes.pool_waits().await?;
+            let started = Instant::now();
             let before = self.cpu_times(&harness.lab, Some(&processes));
             let purchases = processes.race().await?;
             let cpu_times = since(before, self.cpu_times(&harness.lab, Some(&processes)));
-            let usage = meter.stop(cpu_times);
+            let usage =
+                Usage::new(started.elapsed(), cpu_times, &waits, &processes.pool_waits().await?);
             processes.end().await?;
             (purchases, cpu_times, usage)
         };
         let audits = products.iter().map(|it| FinalState::of(&harness.lab, it, self.lock));
         let states: Vec<FinalState> =
             stream::iter(audits).buffered(PRODUCTS_AT_ONCE).try_collect().await?;
-        let traffic = Traffic::new(self.lock, load, &purchases, usage, generator);
-        Ok(self.summarize(load, run, (&purchases.entries, traffic), &states, cpu_times))
+        let traffic = Traffic::new(self.lock, load, (&arrivals, &purchases), usage, generator);
+        let sample = self.summarize(load, run, (&purchases.entries, traffic), &states, cpu_times);
+        Ok(Sample { expired_hold: expired_hold(load, &arrivals, &states), ..sample })
     }
 
     async fn create_products(
@@ -169,7 +192,9 @@ impl Cell {
     pub async fn warm_up(self, harness: &Harness, load: &Load) -> Result<Vec<Plan>, ScenarioError> {
         let count = load.products.min(load.buyers);
         let products = self.create_products(harness, "warm-up", count).await?;
-        let race = load.race(Self { policy: RetryPolicy::Fixed, ..self });
+        let base = load.base.min(WARM_UP_DELAY_MAX);
+        let patient = Load { base, wait: None, max_retries: None, ..*load };
+        let race = patient.race(Self { policy: RetryPolicy::Fixed, ..self });
         let clients = (0..load.buyers).zip(products.iter().cycle());
         Ok(clients.map(|(buyer, it)| Plan::new(buyer, race.lock, race.order(it))).collect())
     }
@@ -222,6 +247,7 @@ impl Cell {
             cell: self,
             load: *load,
             traffic,
+            expired_hold: None,
             run,
             purchases: entries.len(),
             sold,
@@ -247,6 +273,16 @@ impl Cell {
             audits: states.iter().filter(|_| states.len() > 1).map(FinalState::audit).collect(),
         }
     }
+}
+
+fn expired_hold(load: &Load, arrivals: &[Arrival], states: &[FinalState]) -> Option<Duration> {
+    load.tail?;
+    let failed = states.iter().enumerate().filter(|(_, state)| !state.verdict.ok);
+    let longest = failed.map(|(product, _)| {
+        let works = arrivals.iter().filter(|it| it.product == product).map(|it| it.work);
+        works.max().filter(|work| *work > load.ttl)
+    });
+    longest.collect::<Option<Vec<_>>>()?.into_iter().max()
 }
 
 /// How much of a sale counts toward a run that ends at `until_ns`: the share of its work that was

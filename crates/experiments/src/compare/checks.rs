@@ -3,6 +3,8 @@
 
 use std::collections::BTreeSet;
 
+use tokio::time::Duration;
+
 use super::{
     benchmark_run::Sample,
     load::{Cell, Load},
@@ -10,7 +12,7 @@ use super::{
 use crate::harness::expected_result::{
     EXPIRED, Guarantee, NO_RACE, missing_sales, most_demanding_policy, record_undecided,
 };
-use locklab_locks::wait::RetryPolicy;
+use locklab_locks::{duration, wait::RetryPolicy};
 use locklab_report::Part;
 use locklab_shop::strategy_key::StrategyKey;
 
@@ -22,6 +24,22 @@ pub fn guarantee(lock: StrategyKey, load: &Load, policies: &[RetryPolicy]) -> Gu
         policy => policy,
     };
     Guarantee::listed(&load.race(Cell { lock, policy }))
+}
+
+/// Whether a strategy that is safe with the mean work can oversell with this work.
+pub fn oversells_with(work: Duration, cell: Cell, load: &Load) -> bool {
+    let promised = |load: &Load| guarantee(cell.lock, load, &[cell.policy]);
+    promised(load) == Guarantee::ExactWithinTtl
+        && promised(&Load { work, ..*load }) == Guarantee::Oversell
+}
+
+/// The drawn hold that outlasted the TTL, if such holds explain every failed audit of these runs.
+pub fn expired_hold(samples: &[&Sample]) -> Option<Duration> {
+    let holds = samples.iter().filter(|it| !it.ok).map(|it| {
+        it.expired_hold
+            .filter(|hold| it.ttl_violated > 0 && oversells_with(*hold, it.cell, &it.load))
+    });
+    holds.collect::<Option<Vec<_>>>()?.into_iter().max()
 }
 
 /// Judges the runs of a sweep. Loads with another guarantee, such as work that outlasts the TTL,
@@ -41,7 +59,9 @@ pub fn judge_loads(part: &mut Part, lock: StrategyKey, loads: &[Load], samples: 
 pub fn judge(part: &mut Part, lock: StrategyKey, load: &Load, samples: &[&Sample]) {
     samples.iter().for_each(|it| part.did(lock.row().name, it.did));
     let policies: Vec<RetryPolicy> = samples.iter().map(|it| it.cell.policy).collect();
-    let guarantee = guarantee(lock, load, &policies);
+    let expired_hold = expired_hold(samples);
+    let guarantee =
+        guarantee(lock, &Load { work: expired_hold.unwrap_or(load.work), ..*load }, &policies);
     let claim = guarantee.claim();
     let sold: i64 = samples.iter().map(|it| it.sold).sum();
     let lost: i64 = samples.iter().map(|it| it.lost_updates).sum();
@@ -66,6 +86,9 @@ pub fn judge(part: &mut Part, lock: StrategyKey, load: &Load, samples: &[&Sample
             ". The evidence is incomplete in {} of the runs. In the first of them, {first}",
             gaps.len()
         );
+    }
+    if let Some(hold) = expired_hold {
+        observed += &format!(". A hold of {} outlasted the TTL", duration::format(hold));
     }
     let is_clean = not_ok == 0 && lost == 0 && oversold == 0;
     let is_explained_by_expiry = samples.iter().all(|it| it.ok || it.ttl_violated > 0);
@@ -101,8 +124,6 @@ pub fn judge(part: &mut Part, lock: StrategyKey, load: &Load, samples: &[&Sample
 
 #[cfg(test)]
 mod tests {
-    use tokio::time::Duration;
-
     use super::*;
     use locklab_shop::strategy::StrategyId;
 

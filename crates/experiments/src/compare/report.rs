@@ -1,17 +1,16 @@
 //! The report of `locklab compare`: tables and charts of throughput, latency, fairness and CPU
 //! time.
 
+use std::collections::BTreeMap;
+
 use super::{
     benchmark_run::Sample,
     load::{Cell, Load},
+    ranking::{Ranking, Series, Verdict},
 };
 use locklab_locks::wait::RetryPolicy;
-use locklab_report::{
-    LockOutcome, Part, Picture, Table, counted,
-    picture::Group,
-    summary::{Summary, rough},
-};
-use locklab_shop::{measure::sample, strategy::Family, strategy_key::StrategyKey};
+use locklab_report::{Part, Picture, Table, counted, picture::Group, summary::rough};
+use locklab_shop::{measure::sample, strategy::Family};
 
 pub const UNKNOWN: &str = "–";
 
@@ -31,23 +30,21 @@ pub fn figures(part: &mut Part, policies: &[RetryPolicy], samples: &[&Sample]) {
         part.measure(format!("retry={name}: throughput"), "units/s", known(|it| it.sold_per_s));
         let title = format!("retry={name}: p99 latency, excluding work");
         part.measure(title, "ms", known(|it| sample::quantile(&it.waits_ms, 0.99)));
+        let failed = known(|it| 100.0 * it.traffic.turned_away as f64 / it.purchases as f64);
+        part.measure(format!("retry={name}: failed purchases"), "%", failed);
     }
 }
 
 /// How wide the longest bar of a chart is in a terminal, in characters.
 const BAR_WIDTH: f64 = 10.0;
 
-/// One row for each strategy, with the retry policy that sells most: the quickest first, but the
-/// unsafe ones last. This is what a terminal shows.
-fn overview(part: &mut Part, mut best: Vec<CellSamples<'_>>) {
+/// One row for each strategy, with its best retry policy. This is what a terminal shows.
+fn overview(part: &mut Part, best: &[(CellSamples<'_>, &Series)]) {
     let speed = |of: &CellSamples<'_>| sample::median(&of.values(|it| it.sold_per_s));
-    best.sort_by(|one, other| speed(other).total_cmp(&speed(one)));
-    let max = best.first().map_or(0.0, speed).max(1.0);
-    best.sort_by_key(|of| of.warning().is_some());
-    let row = |of: &CellSamples<'_>| {
+    let max = best.iter().map(|(of, _)| speed(of)).fold(1.0, f64::max);
+    let row = |(of, Series { warning, .. }): &(CellSamples<'_>, &Series)| {
         let rate = speed(of);
         let waits = of.values(|it| sample::quantile(&it.waits_ms, 0.99));
-        let warning = of.warning();
         let block = if warning.is_some() { "░" } else { "█" };
         let bar = block.repeat((rate / max * BAR_WIDTH).ceil() as usize);
         vec![
@@ -55,14 +52,15 @@ fn overview(part: &mut Part, mut best: Vec<CellSamples<'_>>) {
             of.retry().unwrap_or(UNKNOWN).to_owned(),
             format_number(rate),
             format_number(sample::median(&waits)),
+            percent(of.failed()),
             format!("{bar} {}", warning.unwrap_or_default()).trim_end().to_owned(),
         ]
     };
-    let columns = ["strategy", "retry", "sold/s", "p99 ms", ""];
-    let title = "Throughput with the best retry policy, and p99 latency excluding work (--html FILE \
-        has the details)";
+    let columns = ["strategy", "retry", "sold/s", "p99 ms", "failed", ""];
+    let title = "Throughput with the best retry policy, and p99 latency of the sales, excluding \
+        work (--html FILE has the details)";
     part.table(title, &columns, best.iter().map(row).collect());
-    let speeds = best.iter().map(|of| of.group(&of.name(), |it| it.sold_per_s)).collect();
+    let speeds = best.iter().map(|(of, _)| of.group(&of.name(), |it| it.sold_per_s)).collect();
     part.pictures.push(Picture::bars("Throughput", "units/s", speeds));
 }
 
@@ -87,16 +85,23 @@ pub fn fifo_note(policies: &[RetryPolicy]) -> String {
 }
 
 pub fn side_by_side(
-    locks: &[StrategyKey],
+    cells: &[Cell],
     policies: &[RetryPolicy],
     load: &Load,
     samples: &[Sample],
+    ranking: &Ranking<'_>,
 ) -> Part {
-    let mut part = Part::new(title(best(locks, samples).len(), policies, load));
-    overview(&mut part, best(locks, samples));
-    let cells: Vec<CellSamples<'_>> = locks
+    let best = ranking.best().into_iter().filter_map(|series| {
+        let samples =
+            Vec::from_iter(samples.iter().filter(|it| it.is_of(series.strategy, series.retry)));
+        Some((CellSamples { cell: samples.first()?.cell, samples }, series))
+    });
+    let best: Vec<_> = best.collect();
+    let mut part = Part::new(title(best.len(), policies, load));
+    overview(&mut part, &best);
+    let cells: Vec<CellSamples<'_>> = cells
         .iter()
-        .flat_map(|&lock| policies.iter().map(move |&policy| Cell { lock, policy }))
+        .copied()
         .map(|cell| CellSamples {
             cell,
             samples: samples.iter().filter(|it| it.cell == cell).collect(),
@@ -119,12 +124,18 @@ pub fn side_by_side(
         let speeds = own.map(|of| of.group(of.lock(), |it| it.sold_per_s)).collect();
         part.pictures.push(Picture::bars(&title, "units/s", speeds));
     }
-    let best = best(locks, samples);
+    let best = Vec::from_iter(best.into_iter().map(|(of, _)| of));
     for (family, group) in [(Family::Lock, "locks"), (Family::LockFree, "data store only")] {
         let own = best.iter().filter(|of| of.cell.lock.row().family == family);
         let waits_ms =
             |of: &CellSamples<'_>| of.samples.iter().flat_map(|it| it.waits_ms.clone()).collect();
-        let waits: Vec<Group> = own.map(|of| Group::new(&of.name(), waits_ms(of))).collect();
+        let group_of = |of: &CellSamples<'_>| match of.failed() {
+            0.0 => Group::new(&of.name(), waits_ms(of)),
+            share => {
+                Group::new(&format!("{} ({} failed)", of.name(), percent(share)), waits_ms(of))
+            }
+        };
+        let waits: Vec<Group> = own.map(group_of).collect();
         if !waits.is_empty() {
             let title = format!("Latency excluding work ({group}, best retry policy)");
             part.pictures.push(Picture::distribution(&title, "ms", waits));
@@ -140,82 +151,53 @@ pub fn side_by_side(
     part
 }
 
-/// Which combination sold most, among the strategies that guarantee no oversell and had none.
-pub fn answer(samples: &[Sample], load: &Load) -> Option<String> {
-    let is_right = |of: &CellSamples<'_>| warning(of.cell.lock, samples).is_none();
-    let mut right = contenders(samples);
-    right.retain(is_right);
-    right.iter_mut().for_each(|of| of.samples.retain(|it| it.load == *load));
-    let name = |of: &CellSamples<'_>| match of.retry() {
-        Some(retry) => format!("`{}` with retry={retry}", of.lock()),
-        None => format!("`{}`", of.lock()),
+/// Which combination sold most to looping clients, among the strategies that guarantee no oversell
+/// and had none.
+pub fn answer(ranking: &Ranking<'_>) -> Option<String> {
+    let name = |series: &Series| match series.retry {
+        Some(retry) => format!("`{}` with retry={retry}", series.strategy),
+        None => format!("`{}`", series.strategy),
     };
-    let sold = right.iter().map(|of| (name(of), of.values(|it| it.sold_per_s)));
-    most(&sold.collect::<Vec<_>>())
-}
-
-/// What went wrong in a strategy's runs, or else whether it can oversell by design.
-pub fn warning<'a>(
-    lock: StrategyKey,
-    samples: impl IntoIterator<Item = &'a Sample>,
-) -> Option<&'static str> {
-    let worst = samples.into_iter().filter(|it| it.cell.lock == lock).filter_map(|it| it.did).max();
-    let failure = worst.filter(|outcome| !outcome.is_right()).map(LockOutcome::words);
-    failure.or((!lock.row().is_safe_on_many()).then_some("unsafe"))
-}
-
-/// Names the entry with the highest median throughput, if the lead is significant: its worst run
-/// must beat the best run of every other.
-fn most(sold: &[(String, Vec<f64>)]) -> Option<String> {
-    let known = sold.iter().filter_map(|(name, runs)| Some((name, Summary::of(runs)?)));
-    let known: Vec<(&String, Summary)> = known.collect();
-    if !known.is_empty() && known.iter().all(|(_, it)| it.most == 0.0) {
+    let Verdict { first, tied, .. } = ranking.verdict()?;
+    let best = first.highest()?;
+    if best.throughput.most == 0.0 {
         let reason = "no sale completed within --duration. Unless the checks report errors, \
             raise --duration";
         return Some(format!("No winner: {reason}."));
     }
-    let best = known.iter().max_by(|one, other| one.1.median.total_cmp(&other.1.median));
-    let (first, best) = best?;
-    if known.len() > 1 && known.iter().any(|(_, it)| it.count == 1) {
+    let mut points = tied.iter().filter_map(|it| it.highest()).chain([best]);
+    if !tied.is_empty() && points.any(|it| it.throughput.count == 1) {
         let reason = "some strategies were measured only once. Raise --runs";
         return Some(format!("No clear winner, because {reason}."));
     }
-    let near = known.iter().filter(|(name, it)| name != first && it.most >= best.least).count();
-    let rate = best.words(" units/s");
-    Some(match near {
-        0 => format!("Winner: {first} sold {rate}, with no oversell."),
-        near => {
-            let others = counted(near as u64, "other result", "other results");
-            format!("No clear winner: {first} sold {rate}. That range overlaps with {others}.")
-        }
-    })
-}
-
-/// The runs that a ranking counts, grouped by strategy and retry policy. Runs are pooled if the
-/// policy has no effect.
-fn contenders(samples: &[Sample]) -> Vec<CellSamples<'_>> {
-    let mut all: Vec<CellSamples<'_>> = Vec::new();
-    for it in samples.iter().filter(|it| it.cell.is_ranked(samples)) {
-        let is_alike = |cell: Cell| {
-            let Cell { lock, policy } = it.cell;
-            cell.lock == lock && (cell.policy == policy || !lock.row().heeds_retry())
-        };
-        match all.iter_mut().find(|of| is_alike(of.cell)) {
-            Some(of) => of.samples.push(it),
-            None => all.push(CellSamples { cell: it.cell, samples: vec![it] }),
-        }
+    let rate = best.throughput.words(" units/s");
+    let result = format!("{} sold {rate}", name(first));
+    let failed = match best.turns_clients_away() {
+        true => format!(", but {} of its purchases failed", percent(best.turned_away)),
+        false => String::new(),
+    };
+    if tied.is_empty() {
+        return Some(format!("Winner: {result}, with no oversell{failed}."));
     }
-    all
+    let mut by_limit: BTreeMap<Option<String>, Vec<String>> = BTreeMap::new();
+    tied.iter().for_each(|it| by_limit.entry(it.possible_limit()).or_default().push(name(it)));
+    let reasons = by_limit.into_iter().map(|(limit, names)| match limit {
+        Some(limit) if names.len() == 1 => format!(" {} was {limit}.", listed(names)),
+        Some(limit) => format!(" {} were {limit}.", listed(names)),
+        None => {
+            let others = counted(names.len() as u64, "other result", "other results");
+            format!(" That range overlaps with {others}.")
+        }
+    });
+    Some(format!("No clear winner: {result}{failed}.{}", String::from_iter(reasons)))
 }
 
-/// For each strategy, the retry policy under which it sold most in its median run.
-fn best<'a>(locks: &[StrategyKey], samples: &'a [Sample]) -> Vec<CellSamples<'a>> {
-    let speed = |of: &CellSamples<'_>| sample::median(&of.values(|it| it.sold_per_s));
-    let mut best = contenders(samples);
-    best.sort_by(|one, other| speed(other).total_cmp(&speed(one)));
-    best.sort_by_key(|of| locks.iter().position(|lock| *lock == of.cell.lock));
-    best.dedup_by_key(|of| of.cell.lock);
-    best
+/// Joins names as in "a, b and c".
+pub fn listed(names: impl IntoIterator<Item = String>) -> String {
+    match &Vec::from_iter(names)[..] {
+        [rest @ .., last] if !rest.is_empty() => format!("{} and {last}", rest.join(", ")),
+        names => names.concat(),
+    }
 }
 
 /// All runs of one strategy with one retry policy.
@@ -239,8 +221,10 @@ impl CellSamples<'_> {
         if self.retry().is_some() { self.cell.name() } else { self.lock().to_owned() }
     }
 
-    fn warning(&self) -> Option<&'static str> {
-        warning(self.cell.lock, self.samples.iter().copied())
+    /// The share of the purchases that bought nothing.
+    fn failed(&self) -> f64 {
+        let sum = |of| self.values(of).iter().sum::<f64>();
+        sum(|it| it.traffic.turned_away as f64) / sum(|it| it.purchases as f64)
     }
 
     /// A value of each run, if it is known.
@@ -265,6 +249,10 @@ impl CellSamples<'_> {
         let middle = sample::median(&values);
         match sum {
             Aggregate::Total => format!("{:.0}", values.iter().sum::<f64>()),
+            Aggregate::ShareOfPurchases => {
+                let purchases = self.values(|it| it.purchases as f64);
+                percent(values.iter().sum::<f64>() / purchases.iter().sum::<f64>())
+            }
             Aggregate::Spread if values.len() > 1 => {
                 let [min, max] =
                     [0.0, 1.0].map(|part| format_number(sample::quantile(&values, part)));
@@ -288,11 +276,22 @@ pub fn format_number(number: f64) -> String {
     }
 }
 
+/// Formats a share. A small one gets a decimal, because 1% decides whether a strategy copes.
+pub fn percent(share: f64) -> String {
+    match share * 100.0 {
+        it if it.is_nan() => UNKNOWN.to_owned(),
+        it if it > 0.0 && it < 10.0 => format!("{:.1}%", it.max(0.1)),
+        it => format!("{it:.0}%"),
+    }
+}
+
 enum Aggregate {
     Median,
     /// The median, with the minimum and maximum.
     Spread,
     Total,
+    /// The total, as a share of all purchases.
+    ShareOfPurchases,
     /// The mean over all sales, if the clock's resolution allows.
     MeanCpuTime,
 }
@@ -303,13 +302,14 @@ type Column = (&'static str, Aggregate, fn(&Sample) -> f64);
 const TABLES: [(&str, &[Column]); 4] = [
     (
         "Throughput, and latency excluding work (min to max over runs). A sale that ends after the \
-         run counts by the share of its work within the run. p50 and p99 omit the clients that \
-         gave up. Those clients are counted in attempts per sale. With fewer than 100 sales in a \
+         run counts by the share of its work within the run. p50 and p99 omit the purchases \
+         that failed. With fewer than 100 sales in a \
          run, p99 is the maximum. In all tables, – means not measured",
         &[
             ("sold/s", Aggregate::Spread, |it| it.sold_per_s),
             ("p50 ms", Aggregate::Median, |it| sample::median(&it.waits_ms)),
             ("p99 ms", Aggregate::Spread, |it| sample::quantile(&it.waits_ms, 0.99)),
+            ("failed", Aggregate::ShareOfPurchases, |it| it.traffic.turned_away as f64),
         ],
     ),
     (
@@ -346,10 +346,37 @@ const TABLES: [(&str, &[Column]); 4] = [
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::compare::{
+        bottleneck::Bottleneck,
+        ranking::tests::{point, series},
+        sweep::Axis,
+    };
 
-    fn winner_text(sold: &[(&str, &[f64])]) -> String {
-        let sold = sold.iter().map(|(name, runs)| ((*name).to_owned(), runs.to_vec()));
-        most(&sold.collect::<Vec<_>>()).unwrap()
+    fn looping((name, sold): (&'static str, &[f64])) -> Series {
+        series(name, vec![point(None, sold, &[1.0])])
+    }
+
+    fn answer(all: &[Series]) -> Option<String> {
+        super::answer(&Ranking::new(Axis::Concurrency, all))
+    }
+
+    fn winner_text(sold: &[(&'static str, &[f64])]) -> String {
+        answer(&Vec::from_iter(sold.iter().copied().map(looping))).unwrap().replace('`', "")
+    }
+
+    #[test]
+    fn rival_at_a_limit_of_the_setup_has_not_lost() {
+        let mut all = [looping(("a", &[600.0, 610.0])), looping(("b", &[190.0, 200.0]))];
+        all[0].points[0].turned_away = 0.4;
+        for limit in [Bottleneck::Pool("--pool"), Bottleneck::PoolOrRow("--pool")] {
+            all[1].points[0].bottleneck = Some(limit);
+            let expected = format!(
+                "No clear winner: `a` sold 605 units/s (600 to 610), but 40% of its purchases \
+                 failed. `b` was limited by {}. Raise --pool.",
+                limit.name()
+            );
+            assert_eq!(answer(&all), Some(expected));
+        }
     }
 
     #[test]
@@ -371,7 +398,7 @@ mod tests {
             winner_text(&[slow, ("atomic", &[3e3])]).starts_with("No clear winner, because some")
         );
         assert!(winner_text(&[("safe", &[84.0])]).starts_with("Winner: safe sold 84 units/s, "));
-        assert!(most(&[]).is_none());
+        assert!(answer(&[]).is_none());
         let idle = ("redlock", &[0.0, 0.0][..]);
         assert!(winner_text(&[idle]).starts_with("No winner: no sale completed within --duration"));
         assert!(

@@ -2,9 +2,9 @@
 
 use tokio::time::Duration;
 
-use super::load::Load;
+use super::{holds::Holds, load::Load};
 use crate::{Harness, ScenarioError};
-use locklab_cli::{CompareArgs, CompareOptions};
+use locklab_cli::{CompareArgs, CompareOptions, Config};
 use locklab_locks::{duration, wait::RetryPolicy};
 use locklab_report::counted;
 use locklab_shop::{measure::clock::millis, product::Product, strategy_key::StrategyKey};
@@ -15,6 +15,8 @@ const PURCHASES_FOR_P99: f64 = 1_000.0;
 const WORKS_PER_RUN: f64 = 200.0;
 /// The shortest and the longest default duration, in seconds.
 const DURATIONS: [f64; 2] = [4.0, 20.0];
+/// The longest default duration with `--holds`, whose slow holds need longer to average out.
+const HOLDS_DURATION_MAX: f64 = 60.0;
 /// The most arrivals of a run. Each is kept in memory.
 const ARRIVALS_MAX: usize = 500_000;
 /// Enough clients to open every connection of a default pool.
@@ -74,6 +76,7 @@ pub struct Sweep {
     pub axis: Axis,
     /// In ascending order of their values.
     pub loads: Vec<Load>,
+    pub holds: Option<Holds>,
 }
 
 impl Sweep {
@@ -85,26 +88,34 @@ impl Sweep {
             _ => format!("{} min", seconds.div_ceil(60)),
         };
         let runs = counted(u64::from(runs) * self.loads.len() as u64, "run", "runs");
-        format!("{runs} will take about {time}, or up to twice as long under overload")
+        format!("{runs} will take about {time}, or longer under overload")
     }
 }
 
 /// The heaviest load that the flags ask for, and the sweep if there is one.
-pub fn read(
+pub async fn read(
     args: &CompareArgs,
-    options: &CompareOptions,
+    config: &Config,
 ) -> Result<(Load, Option<Sweep>), ScenarioError> {
+    let options = &config.compare;
     let CompareOptions { rates, concurrencies, works, .. } = options;
     check_flags(args, options)?;
+    let holds = match &options.holds {
+        Some(path) => Some(Holds::read(config, path).await?),
+        None => None,
+    };
     let load = Load {
         buyers: args.concurrency,
         rate: rates.first().copied(),
         products: options.products.unwrap_or(1),
         duration: args.duration,
-        work: args.delay,
+        work: holds.as_ref().map_or(args.delay, Holds::mean),
+        tail: holds.as_ref().map(Holds::tail),
         ttl: args.ttl,
         base: args.base,
         cap: args.cap,
+        wait: options.wait,
+        max_retries: options.max_retries,
         processes: args.processes,
     };
     let (axis, mut loads): (Axis, Vec<Load>) = if works.len() > 1 {
@@ -124,7 +135,7 @@ pub fn read(
         }
         check_arrivals(load)?;
     }
-    Ok((loads[loads.len() - 1], Some(Sweep { axis, loads })))
+    Ok((loads[loads.len() - 1], Some(Sweep { axis, loads, holds })))
 }
 
 fn check_flags(args: &CompareArgs, options: &CompareOptions) -> Result<(), String> {
@@ -137,6 +148,9 @@ fn check_flags(args: &CompareArgs, options: &CompareOptions) -> Result<(), Strin
     } else if is_open && args.processes > 1 {
         "--rate does not support --processes, because one process sends all arrivals. Remove \
          --processes, or use --concurrency instead of --rate"
+    } else if !is_open && options.holds.is_some() {
+        "--holds needs --rate. Add the purchases per second, such as --rate=100, or use --work for \
+         clients that purchase in a loop"
     } else if works.len() > 1 && rates.len() + concurrencies.len() > 1 {
         "only one of --rate, --concurrency and --work can be a list. Give the others one value"
     } else if !is_open && args.duration > closed_max {
@@ -160,12 +174,16 @@ fn check_arrivals(load: &Load) -> Result<(), String> {
 }
 
 /// A duration that is long enough for a p99, and for a backlog to show.
-fn default_duration(load: &Load, runs: u32) -> Duration {
-    let work = load.work.as_secs_f64();
+pub fn default_duration(load: &Load, runs: u32) -> Duration {
+    let work = load.tail.map_or(load.work, |it| it.weighted_mean).as_secs_f64();
     // Clients in a loop take turns at a lock.
     let interval = load.rate.map_or(work, f64::recip);
     let seconds = (PURCHASES_FOR_P99 * interval / f64::from(runs)).max(WORKS_PER_RUN * work);
-    Duration::from_secs_f64(seconds.ceil().clamp(DURATIONS[0], DURATIONS[1]))
+    let max = match load.tail {
+        Some(_) => HOLDS_DURATION_MAX.min((ARRIVALS_MAX as f64 * interval).floor()),
+        None => DURATIONS[1],
+    };
+    Duration::from_secs_f64(seconds.ceil().clamp(DURATIONS[0], max))
 }
 
 /// The load that opens the connections which the heaviest load of a sweep needs.

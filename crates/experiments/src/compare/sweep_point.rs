@@ -6,7 +6,7 @@ use super::{
     load::Load,
     traffic,
 };
-use locklab_locks::step::Step;
+use locklab_locks::{step::Step, wait::RetryPolicy};
 use locklab_report::summary::Summary;
 use locklab_shop::{
     measure::{clock::millis, sample},
@@ -15,6 +15,8 @@ use locklab_shop::{
 
 /// The largest share of clients that a strategy may turn away, and still cope.
 const TURNED_AWAY_MAX: f64 = 0.01;
+/// From this utilisation on, a queue needs longer than a run to reach its steady state.
+const UNSETTLED_UTILISATION: f64 = 0.85;
 
 #[derive(Debug, Clone, Copy)]
 pub struct Point {
@@ -33,12 +35,20 @@ pub struct Point {
     pub run_p99s_ms: Summary,
     /// Whether the backlog grew in the median run.
     pub has_backlog: bool,
+    /// The rate times the mean hold, per product. NaN without a rate, or if purchases of a product
+    /// need not take turns.
+    pub utilisation: f64,
     pub bottleneck: Option<Bottleneck>,
+    /// The flag of a pool that held purchases up.
+    pub full_pool: Option<&'static str>,
+    /// Whether that pool is part of the user's system, and so no limit of the setup.
+    pub is_users_pool: bool,
 }
 
 impl Point {
-    /// Summarizes runs of the same cell and load. `None` if there are none.
-    pub fn of(runs: &[&Sample]) -> Option<Self> {
+    /// Summarizes runs of the same cell and load. `None` if there are none. `sized_pools` has the
+    /// flags of the pools whose size the user has set.
+    pub fn of(runs: &[&Sample], sized_pools: &[&str]) -> Option<Self> {
         let Sample { cell, load, .. } = **runs.first()?;
         let each = |of: &dyn Fn(&Sample) -> f64| Vec::from_iter(runs.iter().map(|it| of(it)));
         let median = |of: &dyn Fn(&Sample) -> f64| sample::median(&each(of));
@@ -54,14 +64,20 @@ impl Point {
 
         let work_ms = millis(load.work);
         let lag_mean_ms = median(&|it| it.traffic.generator_lag.map_or(0.0, |it| it.mean_ms));
-        let fast_hold_ms = median(&|it| sample::quantile(&it.holds_ms, 0.1));
+        let fast_overhead_ms = median(&|it| sample::quantile(&it.traffic.hold_overheads_ms, 0.1));
         let fast_hold_s = match cell.lock.has_waiters() {
-            true => (fast_hold_ms - WAKEUPS * lag_mean_ms).max(work_ms) / 1e3,
+            true => (work_ms + (fast_overhead_ms - WAKEUPS * lag_mean_ms).max(0.0)) / 1e3,
             false => f64::NAN,
         };
         let held_share = |rate: f64| rate * fast_hold_s / f64::from(load.products);
         let row = cell.lock.row();
         let is_optimistic = row.heeds_retry() && !cell.lock.has_waiters();
+        let mean_overhead_ms = median(&|it| sample::mean(&it.traffic.hold_overheads_ms));
+        let mean_hold_s = (work_ms + mean_overhead_ms.max(0.0)) / 1e3;
+        // Of optimistic attempts that overlap, only one can sell.
+        let takes_turns = cell.lock.has_waiters() || is_optimistic && !cell.lock.is_custom();
+        let rate = load.rate.filter(|_| takes_turns).unwrap_or(f64::NAN);
+        let is_woken = matches!(cell.policy, RetryPolicy::Notify | RetryPolicy::Fifo);
         let pools = runs[0].traffic.usage.pool_waiters.keys();
         let pools = pools.map(|&flag| (flag, median(&|it| it.traffic.usage.pool_waiters[flag])));
         let lags = || runs.iter().filter_map(|it| it.traffic.generator_lag);
@@ -71,6 +87,9 @@ impl Point {
             lock_utilisation: held_share(throughput.median),
             // Clients in a loop want all that a lock can give.
             lock_demand: held_share(load.rate.unwrap_or(f64::INFINITY)),
+            lock_idle_share: median(&|it| it.traffic.lock_idle_share),
+            is_polling: row.has_lock() && !is_woken && runs.iter().any(|it| it.traffic.retries > 0),
+            is_closed: load.rate.is_none(),
             cpu_share: median(&|it| it.traffic.usage.cpu_share),
             pool: pools.max_by(|one, other| one.1.total_cmp(&other.1)).unwrap_or_default(),
             is_atomic_sql: row.steps.contains(&Step::Take) && row.store != Store::Redis,
@@ -79,7 +98,7 @@ impl Point {
             lag_p99_ms: lags().map(|it| it.p99_ms).fold(0.0, f64::max),
             latency_p99_ms: run_p99s_ms.most,
             reached_max_in_flight: lags().any(|it| it.reached_max_in_flight),
-            has_errors: share(&|it| it.undecided as f64) > TURNED_AWAY_MAX,
+            has_errors: runs.iter().any(|it| it.undecided > 0),
         };
         Some(Self {
             load,
@@ -90,11 +109,11 @@ impl Point {
             p50_ms: sample::median(&latencies),
             p99_ms: sample::quantile(&latencies, 0.99),
             run_p99s_ms,
-            has_backlog: traffic::is_growing(
-                median(&|it| it.traffic.backlog_growth),
-                load.arrivals(),
-            ),
+            has_backlog: traffic::is_growing(median(&|it| it.traffic.backlog_growth), &load),
+            utilisation: rate * mean_hold_s / f64::from(load.products),
             bottleneck: evidence.bottleneck(),
+            full_pool: evidence.full_pool(),
+            is_users_pool: load.rate.is_some() && sized_pools.contains(&evidence.pool.0),
         })
     }
 
@@ -102,17 +121,32 @@ impl Point {
         self.turned_away > TURNED_AWAY_MAX
     }
 
-    /// Whether the strategy kept up with the arrivals.
-    pub fn copes(&self) -> bool {
-        !self.turns_clients_away() && !self.has_backlog
+    /// Whether no run of any length could keep up. A short one may not show that.
+    pub fn is_overloaded(&self) -> bool {
+        self.utilisation > 1.0
     }
 
-    /// The limit of Locklab's own that these runs met, and what helps. Their figures then say
-    /// nothing about the strategy.
-    pub fn own_limit(&self) -> Option<String> {
-        let bottleneck = self.bottleneck?;
+    /// Whether the strategy kept up with the arrivals.
+    pub fn copes(&self) -> bool {
+        !self.turns_clients_away() && !self.has_backlog && !self.is_overloaded()
+    }
+
+    pub fn is_p99_a_lower_bound(&self) -> bool {
+        self.utilisation >= UNSETTLED_UTILISATION
+    }
+
+    /// The limit of the setup that these runs may have met, and what helps.
+    pub fn possible_limit(&self) -> Option<String> {
+        let is_pool =
+            |it: &Bottleneck| matches!(it, Bottleneck::Pool(_) | Bottleneck::PoolOrRow(_));
+        let bottleneck = self.bottleneck.filter(|it| !(self.is_users_pool && is_pool(it)))?;
         let fix =
             bottleneck.fix(if self.load.rate.is_some() { "--rate" } else { "--concurrency" })?;
         Some(format!("limited by {}. {fix}", bottleneck.name()))
+    }
+
+    /// The same if that is certain. The figures then say nothing about the strategy.
+    pub fn own_limit(&self) -> Option<String> {
+        self.possible_limit().filter(|_| !matches!(self.bottleneck, Some(Bottleneck::PoolOrRow(_))))
     }
 }

@@ -2,27 +2,36 @@
 
 use super::{
     benchmark_run::Sample,
-    capacity::{self, Series},
+    capacity, checks,
+    holds::Holds,
     load::{Cell, Load},
-    report::{self, UNKNOWN, format_number},
+    ranking::{Ranking, Series},
+    report::{self, UNKNOWN, format_number, listed, percent},
     sweep::{Axis, Sweep},
     sweep_point::Point,
 };
+use crate::choose_ttl::hold_times;
 use locklab_cli::each_once;
+use locklab_locks::duration;
 use locklab_report::{
     Part, Picture, Table, counted,
     picture::{Curve, Curves},
     summary::Summary,
 };
+use locklab_shop::strategy::StrategyId;
 
 /// With fewer purchases, the p99 is the maximum.
 const PURCHASES_MIN: usize = 100;
 
 /// The answer, and the part that supports it.
-pub fn of(sweep: &Sweep, cells: &[Cell], samples: &[Sample]) -> (Option<String>, Part) {
-    let Sweep { axis, loads } = sweep;
-    let all = cells.iter().map(|&cell| series(cell, loads, cells, samples));
-    let all: Vec<Series> = all.filter(|it| !it.points.is_empty()).collect();
+pub fn of(
+    sweep: &Sweep,
+    cells: &[Cell],
+    samples: &[Sample],
+    all: &[Series],
+) -> (Option<String>, Part) {
+    let Sweep { axis, loads, holds } = sweep;
+    let ranking = Ranking::new(*axis, all);
     let strategies = each_once(&Vec::from_iter(all.iter().map(|it| it.strategy))).len();
     let mut part = Part::new(format!(
         "Comparison of {}: {}{}",
@@ -32,33 +41,73 @@ pub fn of(sweep: &Sweep, cells: &[Cell], samples: &[Sample]) -> (Option<String>,
     ));
     let heaviest = &loads[loads.len() - 1];
     let answer = if heaviest.rate.is_some() {
-        part.tables.push(capacity::table(*axis, &all));
-        Some(capacity::answer(*axis, &all))
+        part.tables.push(capacity::table(*axis, &ranking));
+        let notes = holds.iter().flat_map(|it| holds_notes(it, cells, heaviest, samples));
+        Some(notes.fold(capacity::answer(*axis, &ranking), |answer, note| answer + " " + &note))
     } else {
-        let answer = report::answer(samples, heaviest);
+        let answer = report::answer(&ranking);
         answer.map(|it| format!("{it} This is the result with {}.", axis.words(heaviest)))
     };
-    part.tables.push(table(*axis, &all));
+    part.tables.push(table(*axis, all));
+    part.tables.extend(holds.iter().map(|it| hold_times::input_table(&it.times)));
     let p99 = |it: &Point| (it.p99_ms, it.run_p99s_ms);
-    part.pictures.push(chart("p99 latency, including work", "ms", *axis, &all, p99));
+    part.pictures.push(chart("p99 latency, including work", "ms", *axis, all, p99));
     let throughput = |it: &Point| (it.throughput.median, it.throughput);
-    part.pictures.push(chart("Throughput", "sold/s", *axis, &all, throughput));
+    part.pictures.push(chart("Throughput", "sold/s", *axis, all, throughput));
     (answer, part)
 }
 
-fn series(cell: Cell, loads: &[Load], cells: &[Cell], samples: &[Sample]) -> Series {
-    let point = |load: &Load| {
-        Point::of(&Vec::from_iter(samples.iter().filter(|it| it.cell == cell && it.load == *load)))
-    };
-    let has_siblings = cells.iter().any(|it| it.lock == cell.lock && *it != cell);
-    Series {
-        strategy: cell.lock.row().name,
-        retry: (has_siblings || cell.lock.row().heeds_retry()).then(|| cell.policy.name()),
-        has_siblings,
-        is_ranked: cell.is_ranked(samples),
-        warning: report::warning(cell.lock, samples),
-        points: loads.iter().filter_map(point).collect(),
+/// What the reader of an answer must know of the file of `--holds`.
+fn holds_notes(holds: &Holds, cells: &[Cell], load: &Load, samples: &[Sample]) -> Vec<String> {
+    let mut notes = Vec::from_iter(holds.times.warnings.iter().map(|it| format!("Warning: {it}.")));
+    let longest = holds.tail().longest;
+    let expiring = cells.iter().filter(|it| checks::oversells_with(longest, **it, load));
+    let mut unharmed = Vec::new();
+    let ttl = duration::format(load.ttl);
+    for lock in each_once(&Vec::from_iter(expiring.map(|it| it.lock))) {
+        let name = format!("`{}`", lock.row().name);
+        let own = Vec::from_iter(samples.iter().filter(|it| it.cell.lock == lock));
+        match checks::expired_hold(&own).map(duration::format) {
+            Some(hold) => notes.push(format!(
+                "{name} oversold, because a hold of {hold} outlasted the TTL of {ttl}. Raise --ttl."
+            )),
+            None => unharmed.push(name),
+        }
     }
+    if !unharmed.is_empty() {
+        notes.push(format!(
+            "{} can oversell, because the longest hold, {}, exceeds the TTL of {ttl}. Raise --ttl.",
+            listed(unharmed),
+            duration::format(longest)
+        ));
+    }
+    if cells.iter().any(|it| it.lock == StrategyId::Queue) {
+        let note = "`queue` estimates an order's wait from that order's own work, so it turns slow \
+            orders away first.";
+        notes.push(note.to_owned());
+    }
+    notes
+}
+
+/// What qualifies the figures of a row.
+fn note(axis: Axis, point: &Point) -> String {
+    let limit = match (point.own_limit(), point.full_pool) {
+        (Some(limit), _) => Some(format!("{limit} (docs/capacity.md#limits)")),
+        (None, Some(flag)) => {
+            Some(format!("the connection pool was full. A larger {flag} may help"))
+        }
+        (None, None) => None,
+    };
+    let utilisation = percent(point.utilisation);
+    let bound = point.is_p99_a_lower_bound().then(|| match point.is_overloaded() {
+        true => format!("the load is {utilisation} of the physical limit, so p99 is a lower bound"),
+        false => format!(
+            "the utilisation is {utilisation}, so p99 is a lower bound. A longer --duration helps"
+        ),
+    });
+    // A terminal shows this cell apart from its row, so it repeats the value.
+    let notes = limit.into_iter().chain(bound);
+    Vec::from_iter(notes.map(|it| format!("At {}, {it}", axis.words(&point.load)))).join(". ")
 }
 
 fn table(axis: Axis, all: &[Series]) -> Table {
@@ -75,10 +124,6 @@ fn table(axis: Axis, all: &[Series]) -> Table {
         "note",
     ];
     let row = |(series, point): (&Series, &Point)| {
-        // A terminal shows this cell apart from its row, so it repeats the value.
-        let limit = point
-            .own_limit()
-            .map(|it| format!("At {}, {it} (docs/capacity.md#limits)", axis.words(&point.load)));
         vec![
             series.strategy.to_owned(),
             series.retry.unwrap_or(UNKNOWN).to_owned(),
@@ -88,7 +133,7 @@ fn table(axis: Axis, all: &[Series]) -> Table {
             percent(point.contention),
             format_number(point.p50_ms),
             format_number(point.p99_ms),
-            limit.unwrap_or_default(),
+            note(axis, point),
         ]
     };
     let few = match points().any(|(_, it)| it.purchases < PURCHASES_MIN) {
@@ -98,22 +143,13 @@ fn table(axis: Axis, all: &[Series]) -> Table {
         false => "",
     };
     let noted = match points().any(|(_, it)| it.own_limit().is_some()) {
-        true => ". A row with a note shows a limit of this setup, not of the strategy",
+        true => ". A row that met a limit of this setup says nothing about the strategy",
         false => "",
     };
     let title = format!(
         "Results at each value. Latency includes the work, and the clients that failed to buy{noted}{few}"
     );
     Table::new(title, &columns, points().map(row).collect())
-}
-
-/// Formats a share. A small one gets a decimal, because 1% decides whether a strategy copes.
-fn percent(share: f64) -> String {
-    match share * 100.0 {
-        it if it.is_nan() => UNKNOWN.to_owned(),
-        it if it > 0.0 && it < 10.0 => format!("{:.1}%", it.max(0.1)),
-        it => format!("{it:.0}%"),
-    }
 }
 
 /// `figure` gives the value of a point, and its range over the runs.
@@ -133,6 +169,9 @@ fn chart(
             let (value, Summary { least, most, .. }) = figure(point);
             [least, value, most].map(|it| (axis.value(&point.load), it))
         });
+        let failed = series.points.iter().map(|it| it.turned_away).fold(0.0, f64::max);
+        let name =
+            if failed > 0.0 { format!("{name} (up to {} failed)", percent(failed)) } else { name };
         Curve { name, points: points.collect() }
     };
     let lines = all.iter().map(curve).collect();

@@ -1,9 +1,16 @@
 //! What the clients of one run saw, including those that were turned away.
 
+use std::iter;
+
 use serde::Serialize;
 
-use super::{arrivals::GeneratorLag, bottleneck::Usage, load::Load};
+use super::{
+    arrivals::{Arrival, GeneratorLag},
+    bottleneck::Usage,
+    load::Load,
+};
 use crate::harness::race::worker_process::Purchases;
+use locklab_report::RunEntry;
 use locklab_shop::{measure::clock::millis, strategy_key::StrategyKey};
 
 #[derive(Debug, Default, Serialize)]
@@ -12,8 +19,18 @@ pub struct Traffic {
     pub arrivals_ms: Vec<f64>,
     /// How long each took from then on, however it ended.
     pub latencies_ms: Vec<f64>,
+    /// The work that each drew from `--holds`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub works_ms: Vec<f64>,
+    /// How much longer than its work each hold took.
+    #[serde(skip)]
+    pub hold_overheads_ms: Vec<f64>,
+    /// For what share of the time in which purchases wanted a lock it was free. NaN if none did.
+    pub lock_idle_share: f64,
     /// The number of purchases that bought nothing.
     pub turned_away: usize,
+    /// The retries of all purchases together.
+    pub retries: u64,
     /// How many found the lock held, or waited behind another. `None` if the strategy has no lock
     /// or queue.
     pub contended: Option<usize>,
@@ -28,10 +45,16 @@ impl Traffic {
     pub fn new(
         lock: StrategyKey,
         load: &Load,
-        Purchases { entries, contended }: &Purchases,
+        (arrivals, purchases): (&[Arrival], &Purchases),
         usage: Usage,
         generator_lag: Option<GeneratorLag>,
     ) -> Self {
+        let Purchases { entries, contended, spans_ns } = purchases;
+        let drawn = arrivals.iter().filter(|_| load.tail.is_some());
+        let works_ms: Vec<f64> = drawn.map(|it| millis(it.work)).collect();
+        let works = works_ms.iter().copied().chain(iter::repeat(millis(load.work)));
+        let holders = entries.iter().zip(works).filter(|(entry, _)| entry.hold_ms > 0.0);
+        let hold_overheads_ms = holders.map(|(entry, work_ms)| entry.hold_ms - work_ms).collect();
         let first_ns = entries.iter().map(|it| it.began_ns).min().unwrap_or_default();
         let ms =
             |from_ns: u64, until_ns: u64| (until_ns.saturating_sub(from_ns) / 1_000) as f64 / 1e3;
@@ -42,7 +65,15 @@ impl Traffic {
             backlog_growth: backlog_growth(&arrivals_ms, &latencies_ms, millis(load.duration)),
             arrivals_ms,
             latencies_ms,
+            works_ms,
+            hold_overheads_ms,
+            lock_idle_share: if lock.has_waiters() {
+                idle_share(entries, spans_ns)
+            } else {
+                f64::NAN
+            },
             turned_away: entries.iter().filter(|it| !it.success).count(),
+            retries: entries.iter().map(|it| u64::from(it.retries)).sum(),
             contended: lock.has_waiters().then_some(*contended),
             usage,
             generator_lag,
@@ -50,10 +81,37 @@ impl Traffic {
     }
 }
 
-/// Whether a backlog grew by more than chance allows, in a run with this many arrivals. In a single
-/// queue, it does from a utilisation of about 1 on.
-pub fn is_growing(backlog_growth: f64, arrivals: usize) -> bool {
-    backlog_growth > 2.0 + arrivals as f64 / 100.0
+fn idle_share(entries: &[RunEntry], spans_ns: &[(usize, u64, u64)]) -> f64 {
+    let held_ms = |entry: &RunEntry| entry.hold_ms.max(entry.work_ms);
+    // The round trips that even the fastest purchase makes are no wait.
+    let leads_ms = entries.iter().filter(|it| it.success).map(|it| it.duration_ms - held_ms(it));
+    let lead_ns = (leads_ms.reduce(f64::min).unwrap_or_default() * 1e6) as u64;
+    let spans = spans_ns.iter().map(|&(product, began, ended)| (product, began + lead_ns, ended));
+    let wanted_ms = covered_ns(spans.collect()) as f64 / 1e6;
+    (1.0 - entries.iter().map(held_ms).sum::<f64>() / wanted_ms).clamp(0.0, 1.0)
+}
+
+/// The time that at least one span of a product covers, added up over the products.
+fn covered_ns(mut spans: Vec<(usize, u64, u64)>) -> u64 {
+    spans.sort_unstable();
+    let mut covered = 0;
+    for own in spans.chunk_by(|one, other| one.0 == other.0) {
+        let mut reached = 0;
+        for &(_, began, ended) in own {
+            covered += ended.saturating_sub(began.max(reached));
+            reached = reached.max(ended);
+        }
+    }
+    covered
+}
+
+/// Whether a backlog grew by more than chance allows. In a single queue, it does from a utilisation
+/// of about 1 on.
+pub fn is_growing(backlog_growth: f64, load: &Load) -> bool {
+    // The clients that arrive during a slow hold are a backlog too, but one that drains.
+    let slow = load.tail.map(|it| it.weighted_mean.saturating_sub(load.work)).unwrap_or_default();
+    let behind_slow_hold = load.rate.unwrap_or_default() * slow.as_secs_f64();
+    backlog_growth > 2.0 + load.arrivals() as f64 / 100.0 + 2.0 * behind_slow_hold
 }
 
 /// The mean number of waiting purchases in the last third of a run, less that in the first third.
@@ -75,13 +133,49 @@ fn backlog_growth(arrivals_ms: &[f64], latencies_ms: &[f64], duration_ms: f64) -
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::compare::{arrivals::schedule, holds::tests::slow_tail, sweep::default_duration};
+
+    #[test]
+    fn spans_overlap_only_within_a_product() {
+        let spans =
+            vec![(0, 50, 60), (1, 0, 30), (0, 0, 30), (0, 10, 20), (0, 25, 40), (1, 99, 90)];
+        assert_eq!(covered_ns(spans), 40 + 10 + 30);
+    }
+
+    /// One run of an ideal FIFO queue for each seed.
+    #[test]
+    fn slow_holds_are_no_growing_backlog() {
+        let holds = slow_tail();
+        let growing = |utilisation: f64| {
+            let rate = Some(utilisation / holds.mean().as_secs_f64());
+            let mut load =
+                Load { rate, work: holds.mean(), tail: Some(holds.tail()), ..Load::EXAMPLE };
+            load.duration = default_duration(&load, 1);
+            let grows = |seed: &u64| {
+                let mut free_ms = 0.0_f64;
+                let serve = |it: Arrival| {
+                    free_ms = free_ms.max(millis(it.offset)) + millis(it.work);
+                    (millis(it.offset), free_ms - millis(it.offset))
+                };
+                let (arrivals, latencies): (Vec<f64>, Vec<f64>) =
+                    schedule(&load, Some(&holds), *seed).into_iter().map(serve).unzip();
+                is_growing(backlog_growth(&arrivals, &latencies, millis(load.duration)), &load)
+            };
+            (0..100).filter(grows).count()
+        };
+        assert!(growing(0.7) <= 2, "{}", growing(0.7));
+        assert!(growing(1.3) >= 98, "{}", growing(1.3));
+    }
 
     #[test]
     fn backlog_grows_only_if_purchases_fall_behind() {
         let arrivals: Vec<f64> = (0..300).map(|it| f64::from(it) * 10.0).collect();
         let grows = |latency: fn(f64) -> f64| {
             let latencies: Vec<f64> = arrivals.iter().copied().map(latency).collect();
-            is_growing(backlog_growth(&arrivals, &latencies, 3_000.0), arrivals.len())
+            is_growing(
+                backlog_growth(&arrivals, &latencies, 3_000.0),
+                &Load { rate: Some(100.0), ..Load::EXAMPLE },
+            )
         };
         assert!(!grows(|_| 8.0));
         assert!(!grows(|_| 2_000.0), "long work in parallel is no backlog");

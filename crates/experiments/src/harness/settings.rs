@@ -11,7 +11,7 @@ use locklab_locks::{
     duration,
     wait::{RetryOptions, RetryPolicy},
 };
-use locklab_report::Part;
+use locklab_report::{Part, Table};
 use locklab_shop::order::Order;
 
 const COLUMNS: [&str; 8] = ["buyer", "work", "TTL", "retry", "base", "cap", "wait", "max retries"];
@@ -87,11 +87,15 @@ impl Settings {
 
     /// Adds the table to a part, unless no order was noted.
     pub fn show(&self, part: &mut Part) {
+        part.tables.extend(self.table());
+    }
+
+    /// `None` if no order was noted.
+    pub fn table(&self) -> Option<Table> {
         let rows = self.0.lock();
         let all = BTreeSet::from_iter(rows.iter().flat_map(|row| row.buyers.iter().copied()));
-        if !rows.is_empty() {
-            part.table("Settings", &COLUMNS, rows.iter().map(|row| row.cells(&all)).collect());
-        }
+        let cells = rows.iter().map(|row| row.cells(&all)).collect();
+        (!rows.is_empty()).then(|| Table::new("Settings", &COLUMNS, cells))
     }
 }
 

@@ -61,6 +61,7 @@ fn sweep(report: &Report, part: &Part) -> Markup {
                 }
             }
             (table("sweep"))
+            (table("input"))
             (table("settings"))
         }
     }
@@ -71,7 +72,7 @@ fn has_range(points: &[(f64, f64)]) -> bool {
     points.windows(2).any(|pair| pair[0].0 == pair[1].0 && pair[0].1 != pair[1].1)
 }
 
-/// Draws the rows of strategy, retry policy, throughput and p99 latency as bars. Strategies that
+/// Draws the rows of strategy, retry policy, throughput, p99 latency and failures as bars. Strategies that
 /// can oversell, or did, are apart from the others: their speed is no merit.
 fn ranking(report: &Report, table: &Table) -> Markup {
     let failure = |name: &str| -> Option<LockOutcome> {
@@ -91,6 +92,7 @@ fn ranking(report: &Report, table: &Table) -> Markup {
                 td.meter { div style=(format!("width: {:.1}%", rate(row) / max * 100.0)) {} }
                 td.number.rate { (cell(row, 2)) }
                 td.number { (cell(row, 3)) }
+                td.number { (cell(row, 4)) }
             }
         }
     };
@@ -104,18 +106,18 @@ fn ranking(report: &Report, table: &Table) -> Markup {
                 tr {
                     th scope="col" { "Strategy, best retry policy" }
                     th.meter scope="col" { "Throughput" }
-                    @for column in [2, 3] { th.number scope="col" { (cell(&table.columns, column)) } }
+                    @for column in [2, 3, 4] { th.number scope="col" { (cell(&table.columns, column)) } }
                 }
             }
             tbody { @for row in safe { (render_row(row)) } }
             @if !apart.is_empty() {
                 tbody.unsafe {
-                    tr { th scope="rowgroup" colspan="4" { "Unsafe: can oversell" } }
+                    tr { th scope="rowgroup" colspan="5" { "Unsafe: can oversell" } }
                     @for row in apart { (render_row(row)) }
                 }
             }
         }
-        p.note { "p99 is the latency of a sale, excluding its work." }
+        p.note { "p99 is the latency of a sale, excluding its work. It omits the purchases that failed." }
     }
 }
 

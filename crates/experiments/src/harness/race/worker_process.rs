@@ -7,7 +7,7 @@ use std::{
     thread,
 };
 
-use rand::seq::IndexedRandom;
+use rand::RngExt;
 use serde::{Deserialize, Serialize};
 use tokio::{
     sync::mpsc,
@@ -17,6 +17,7 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 
 use crate::{ScenarioError, harness::race::buyer_plan::Plan};
+use locklab_api::scrape::Scrape;
 use locklab_cli::Config;
 use locklab_lab::Lab;
 use locklab_locks::{
@@ -47,6 +48,8 @@ pub enum WorkerCommand {
     },
     /// Ends the pauses that faults have injected.
     EndPauses,
+    /// Asks for [`WorkerEvent::PoolWaits`].
+    ReadPoolWaits,
 }
 
 /// A message from a worker process.
@@ -59,6 +62,7 @@ pub enum WorkerEvent {
     Standing,
     /// A buyer has ended, with these purchases.
     Ended(Purchases),
+    PoolWaits(PoolWaits),
     /// A leadership event of a candidate or leader.
     Career {
         /// The time, in nanoseconds by the machine's clock.
@@ -73,13 +77,30 @@ pub struct Purchases {
     pub entries: Vec<RunEntry>,
     /// How many of them found the lock held, or waited behind another purchase.
     pub contended: usize,
+    /// The index of each purchase's product, and when the purchase began and ended. In any order.
+    pub spans_ns: Vec<(usize, u64, u64)>,
 }
 
 impl Purchases {
+    pub fn push(&mut self, entry: RunEntry, product: usize, is_contended: bool) {
+        self.spans_ns.push((product, entry.began_ns, entry.ended_ns));
+        self.entries.push(entry);
+        self.contended += usize::from(is_contended);
+    }
+
     pub fn add(&mut self, other: Self) {
         self.entries.extend(other.entries);
         self.contended += other.contended;
+        self.spans_ns.extend(other.spans_ns);
     }
+}
+
+/// The name of each connection pool, and how long requests have waited for it so far, in seconds.
+pub type PoolWaits = Vec<(String, f64)>;
+
+pub fn pool_waits(lab: &Lab) -> PoolWaits {
+    let pools = Scrape::of(&lab.exporter().render_overview()).pool_waits;
+    pools.into_iter().map(|(name, waits)| (name, waits.sum())).collect()
 }
 
 /// Runs plans until standard input closes.
@@ -115,6 +136,7 @@ pub async fn run(config: &Config) -> Result<(), ScenarioError> {
                 send_event(&WorkerEvent::Ready);
             }
             WorkerCommand::EndPauses => lab.faults().end_pauses(),
+            WorkerCommand::ReadPoolWaits => send_event(&WorkerEvent::PoolWaits(pool_waits(&lab))),
             WorkerCommand::Start { at_ns } => {
                 let start =
                     Instant::now() + Duration::from_nanos(at_ns.saturating_sub(clock::now_ns()));
@@ -171,15 +193,16 @@ pub async fn buy(
     time::sleep_until(start + after).await;
     let mut rng = order.patience.rng();
     loop {
-        if let Some(product) = products.choose(&mut rng) {
+        let index = rng.random_range(0..products.len().max(1));
+        if let Some(product) = products.get(index) {
             order.items[0].product = product.clone();
         }
         order.faults = Faults::with_mistake(faults.clone(), mistake, Arc::clone(metrics));
         let began_ns = clock::now_ns();
         let (receipt, is_contended) =
             shop.execute(&ExtendedOrder::borrowed(strategy, &order)).await;
-        purchases.entries.push(RunEntry::new(buyer, &order, &receipt, began_ns, clock::now_ns()));
-        purchases.contended += usize::from(is_contended == Some(true));
+        let entry = RunEntry::new(buyer, &order, &receipt, began_ns, clock::now_ns());
+        purchases.push(entry, index, is_contended == Some(true));
         if Instant::now() >= deadline || receipt.outcome == Outcome::SoldOut {
             return purchases;
         }

@@ -1,0 +1,86 @@
+//! The Settings table of a comparison.
+
+use super::{
+    load::{Cell, Load},
+    report::UNKNOWN,
+    sweep::{Axis, Sweep},
+};
+use crate::harness::settings::Settings;
+use locklab_cli::{Config, each_once};
+use locklab_report::Table;
+use locklab_shop::strategy::server::Backend;
+
+/// Whether the strategy's clients wait for their lock on a pooled connection.
+fn waits_on_connection(cell: &Cell) -> bool {
+    let row = cell.lock.row();
+    match row.has_lock() {
+        true => matches!(row.backend, Backend::Postgres | Backend::MySql),
+        false => row.locks_rows(),
+    }
+}
+
+/// One table of what was recorded for each load. `policies` are those that the results show.
+pub fn table(
+    config: &Config,
+    sweep: Option<&Sweep>,
+    recorded: &[(Load, Settings)],
+    cells: &[Cell],
+    policies: &[&str],
+) -> Option<Table> {
+    let mut table = recorded.iter().find_map(|(_, it)| it.table())?;
+    let mut rows: Vec<(Vec<String>, Vec<String>)> = Vec::new();
+    for (load, settings) in recorded {
+        for row in settings.table().into_iter().flat_map(|it| it.rows) {
+            match rows.iter_mut().find(|(known, _)| *known == row) {
+                Some((_, rates)) => rates.push(Axis::Rate.words(load)),
+                None => rows.push((row, vec![Axis::Rate.words(load)])),
+            }
+        }
+    }
+    let differs_by_rate = rows.len() > 1 && sweep.is_some_and(|it| it.axis == Axis::Rate);
+    let holds = sweep.and_then(|it| it.holds.as_ref());
+    let pool = pool_cells(config, cells);
+    let row = |(mut row, rates): (Vec<String>, Vec<String>)| {
+        for (column, cell) in table.columns.iter().zip(&mut row) {
+            match (column.as_str(), holds) {
+                ("buyer", _) if differs_by_rate => *cell = format!("at {}", rates.join(", ")),
+                ("work", Some(holds)) => *cell = format!("from {}", holds.name),
+                ("retry" | "base" | "cap" | "max retries", _) if policies.is_empty() => {
+                    *cell = UNKNOWN.to_owned();
+                }
+                ("retry", _) => {
+                    let shown = cell.split(", ").filter(|it| policies.contains(it));
+                    *cell = Vec::from_iter(shown).join(", ");
+                }
+                _ => {}
+            }
+        }
+        [&row[..], &pool].concat()
+    };
+    table.rows = rows.into_iter().map(row).collect();
+    table.columns.extend(["pool size", "waiter limit"].map(str::to_owned));
+    Some(table)
+}
+
+/// The size of the SQL pools, and the waiter limit. Each is empty if it plays no part.
+fn pool_cells(config: &Config, cells: &[Cell]) -> [String; 2] {
+    let backends = cells.iter().flat_map(|it| [it.lock.row().backend, it.lock.row().store.into()]);
+    let sizes = backends.filter_map(|backend| match backend {
+        Backend::Postgres => Some((backend, config.databases.postgres_pool_size)),
+        Backend::MySql => Some((backend, config.databases.mysql_pool_size)),
+        _ => None,
+    });
+    let sizes = match each_once(&Vec::from_iter(sizes))[..] {
+        [(one, its), (other, others)] if its != others => {
+            format!("{} {its}, {} {others}", <&str>::from(one), <&str>::from(other))
+        }
+        [(_, size), ..] => size.to_string(),
+        [] => String::new(),
+    };
+    let waiter_limit = match cells.iter().any(waits_on_connection) {
+        true if config.has_waiter_limit() => "on",
+        true => "off",
+        false => "",
+    };
+    [sizes, waiter_limit.to_owned()]
+}
