@@ -71,6 +71,12 @@ const STRATEGY_METRICS: &[(&Definition, Read<Counts>)] = &[
     }),
     (&def::LOCK_WAIT, |it, labels, value| it.wait.read(labels, value)),
     (&def::LOCK_HOLD, |it, labels, value| it.hold.read(labels, value)),
+    (&def::LOCK_HANDOFF, |it, labels, value| it.handoff.read(labels, value)),
+    (&def::LOCK_ACQUISITION_RETRIES, |it, labels, value| {
+        if labels.get("le").is_empty() && !matches!(labels.get("retry"), "notify" | "fifo") {
+            it.polls += value;
+        }
+    }),
     (&def::LOCK_HOLD_LAG, |it, labels, value| it.hold_lag.read(labels, value)),
     (&def::LOCK_HOLD_TTL_RATIO, |it, labels, value| it.age.read(labels, value)),
 ];
@@ -162,6 +168,8 @@ pub struct Counts {
     /// The other purchases that asked for a lock.
     pub uncontended: f64,
     pub retries: f64,
+    /// The retries for a lock that followed a delay, and no notification.
+    pub polls: f64,
     /// Leases that ended before their holders had finished.
     pub violations: f64,
     pub oversold: f64,
@@ -173,6 +181,8 @@ pub struct Counts {
     pub wait: Buckets,
     /// How long buyers held the lock, in seconds.
     pub hold: Buckets,
+    /// How long a released lock stayed free while the same process had waiters, in seconds.
+    pub handoff: Buckets,
     /// The part of each hold that was event loop lag, in seconds.
     pub hold_lag: Buckets,
     /// The age of leases at their release, as a part of their ttl.
@@ -198,16 +208,18 @@ impl Counts {
         self.mistakes.retain(|_, count| *count > 0.0);
         self.wait.merge(&other.wait, factor);
         self.hold.merge(&other.hold, factor);
+        self.handoff.merge(&other.handoff, factor);
         self.hold_lag.merge(&other.hold_lag, factor);
         self.age.merge(&other.age, factor);
     }
 
-    fn numbers(&mut self) -> [&mut f64; 7] {
+    fn numbers(&mut self) -> [&mut f64; 8] {
         [
             &mut self.attempts,
             &mut self.contended,
             &mut self.uncontended,
             &mut self.retries,
+            &mut self.polls,
             &mut self.violations,
             &mut self.oversold,
             &mut self.lost_updates,

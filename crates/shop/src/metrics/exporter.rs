@@ -29,12 +29,7 @@ pub fn definitions() -> impl Iterator<Item = &'static Definition> {
 }
 
 /// The histograms that have many series, and that no live page shows.
-const DETAILS: [&Definition; 4] = [
-    &BACKEND_REQUEST_DURATION,
-    &def::LOCK_ACQUISITION_RETRIES,
-    &def::LOCK_HANDOFF,
-    &def::RETRY_POLICY_WAIT,
-];
+const DETAILS: [&Definition; 2] = [&BACKEND_REQUEST_DURATION, &def::RETRY_POLICY_WAIT];
 
 /// The metrics of one server, with their buckets and help texts.
 pub struct Exporter {

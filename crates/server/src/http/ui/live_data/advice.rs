@@ -11,6 +11,10 @@ pub const SATURATION: &str = "That delay is Locklab's, and not the lock's. Raise
 pub const LAGGING_HOLDS: &str = "Locklab's own delay lengthens each hold. Remove that delay first, \
     with fewer clients or more CPU.";
 
+pub const RETRY_DELAY: &str = "Purchases slept between their attempts while the lock was free, \
+    unless another Locklab instance held it. The cause is the retry delay: lower `base` and `cap`, \
+    or use `retry=notify`.";
+
 /// The fix for leases that expire before their release.
 pub fn expiry(strategy: &Strategy) -> &'static str {
     let rejects_stale_writes = strategy.has_fencing_token() || strategy.locks_rows();

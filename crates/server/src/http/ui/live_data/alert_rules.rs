@@ -17,6 +17,8 @@ const CONTENTION_THRESHOLD: f64 = 0.9;
 const PURCHASES_MIN: f64 = 60.0;
 /// The threshold for the p99 wait, in seconds.
 const WAIT_THRESHOLD: f64 = 1.0;
+/// A lock is often free if it is for this share of the time in which purchases want it.
+const IDLE_SHARE_THRESHOLD: f64 = 0.25;
 /// The threshold for the p99 hold time, as a fraction of the TTL.
 const TTL_RATIO_THRESHOLD: f64 = 0.75;
 /// The minimum number of samples for a quantile.
@@ -82,7 +84,8 @@ pub fn firing_alerts(series_store: &TimeSeriesStore) -> Vec<Alert> {
     let stuck = series_store.stuck();
     // A stuck lock looks like contention, but needs another fix.
     let short = traffic(SHORT_WINDOW).filter(|(id, _)| !stuck.contains(id.row().name));
-    let short = short.flat_map(|(id, counts)| latency_alerts(id.row(), &counts));
+    let servers = series_store.active_servers(SHORT_WINDOW);
+    let short = short.flat_map(|(id, counts)| latency_alerts(id.row(), &counts, servers));
     let stuck_alerts = stuck.iter().map(|name| Alert {
         alert: "LockStuck",
         what: format!("A stuck lock blocks purchases with `lock={name}`"),
@@ -201,8 +204,20 @@ fn own_delay_fact(counts: &Counts) -> Option<String> {
     Some(format!("{:.0}% of the hold time was a wait for Locklab's CPU", share * 100.0))
 }
 
-/// Finds high contention, long waits and long hold times.
-fn latency_alerts(strategy: &Strategy, counts: &Counts) -> Vec<Alert> {
+/// Whether the lock was often free while purchases slept between their attempts.
+fn is_idle_between_polls(counts: &Counts, servers: usize) -> bool {
+    let Counts { polls, retries, wait, hold, handoff, .. } = counts;
+    // A delay below the hold time leaves gaps that are mostly round trips.
+    let polls_slowly =
+        *polls > retries / 2.0 && hold.mean().is_some_and(|it| wait.sum() / polls > it);
+    // The handoffs of each process can span the holds of the others, and the same gaps.
+    let servers = servers as f64;
+    let idle = (handoff.sum() - (servers - 1.0) * hold.sum()) / servers;
+    polls_slowly && idle >= IDLE_SHARE_THRESHOLD * (idle + hold.sum())
+}
+
+/// Finds high contention, long waits and long hold times, on this many server processes.
+fn latency_alerts(strategy: &Strategy, counts: &Counts, servers: usize) -> Vec<Alert> {
     // The bucket of the p99, if it is above a bound. Interpolation could exceed every real sample.
     let above = |buckets: &Buckets, limit: f64| {
         let p99 = buckets.bucket_of(0.99).filter(|_| buckets.count() >= SAMPLES_MIN);
@@ -224,6 +239,7 @@ fn latency_alerts(strategy: &Strategy, counts: &Counts) -> Vec<Alert> {
         let finding = format!("a p99 lock wait between {lower} s and {upper} s");
         // The lock explains the slowest 1% only if as many purchases found it held.
         let fix = match contention >= 0.01 {
+            true if is_idle_between_polls(counts, servers) => advice::RETRY_DELAY,
             true => {
                 "Purchases found the lock held. If its backend responds quickly, shorten the \
                  critical section, or reduce concurrency."

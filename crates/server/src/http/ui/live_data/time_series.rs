@@ -179,6 +179,13 @@ impl TimeSeriesStore {
         load
     }
 
+    /// How many server processes counted anything in the last `window`.
+    pub fn active_servers(&self, window: Duration) -> usize {
+        let Some((now, _)) = self.last else { return 0 };
+        let seconds = self.seconds.iter().filter(|second| now - second.at < window);
+        BTreeSet::from_iter(seconds.flat_map(|it| &it.strategies).map(|(server, ..)| server)).len()
+    }
+
     /// The strategies with a stuck lock, in the latest reading of any process.
     pub fn stuck(&self) -> BTreeSet<&str> {
         let readings = self.last.iter().map(|(_, reading)| reading).chain(self.others.values());

@@ -105,7 +105,7 @@ fn no_alert_recommends_what_the_strategy_already_has() {
         let waits = strategy.has_lock() || strategy.locks_rows() || strategy.name == "queue";
         counts.contended = if waits { 100.0 } else { 0.0 };
         for Alert { alert, fix, .. } in
-            [safety_alerts(strategy, &counts), latency_alerts(strategy, &counts)].concat()
+            [safety_alerts(strategy, &counts), latency_alerts(strategy, &counts, 1)].concat()
         {
             let at = format!("{alert} under {}: {fix}", strategy.name);
             // The pages do not know the retry policy.
@@ -125,7 +125,7 @@ fn no_alert_recommends_what_the_strategy_already_has() {
 #[test]
 fn a_p99_is_given_by_its_bucket() {
     let alerts = |sample| {
-        let alerts = latency_alerts(StrategyId::Fenced.row(), &histograms(&[sample; 20]));
+        let alerts = latency_alerts(StrategyId::Fenced.row(), &histograms(&[sample; 20]), 1);
         Vec::from_iter(alerts.into_iter().map(|it| format!("{}. {}", it.what, it.fix)))
     };
     assert!(alerts(0.75).is_empty());
@@ -181,7 +181,7 @@ fn lag_is_blamed_only_if_it_lengthens_many_holds() {
     let alerts = |counts: Counts| {
         let counts = Counts { contended: 100.0, violations: 1.0, ..counts };
         let alerts = lag_alert(safe, &counts).into_iter().chain(safety_alerts(safe, &counts));
-        let alerts = alerts.chain(latency_alerts(safe, &counts));
+        let alerts = alerts.chain(latency_alerts(safe, &counts, 1));
         Vec::from_iter(alerts.map(|it| format!("{}. {}", it.what, it.fix)))
     };
     let [saturation, violations, contention] = &alerts(holds(200, 0.005, 0.003))[..] else {
@@ -203,8 +203,36 @@ fn lag_is_blamed_only_if_it_lengthens_many_holds() {
 fn a_long_wait_is_blamed_on_the_lock_only_with_contention() {
     for (contended, is_blamed) in [(0.0, false), (5.0, true)] {
         let counts = Counts { contended, uncontended: 15.0, ..histograms(&[3.0; 20]) };
-        let Alert { alert, fix, .. } = latency_alerts(StrategyId::Safe.row(), &counts).remove(0);
+        let Alert { alert, fix, .. } = latency_alerts(StrategyId::Safe.row(), &counts, 1).remove(0);
         assert_eq!((alert, fix.contains("critical section")), ("LockWaitHigh", is_blamed));
+    }
+}
+
+/// Each of 20 purchases waits for 3 s with three retries, and holds the lock for 100 ms.
+#[test]
+fn a_long_wait_for_a_free_lock_is_blamed_on_the_retry_delay() {
+    for (policy, handoff, servers, is_blamed) in [
+        ("fixed", 0.06, 1, true),
+        ("fixed", 0.01, 1, false),
+        ("notify", 0.06, 1, false),
+        ("jitter", 0.11, 2, false),
+        ("jitter", 0.22, 2, true),
+    ] {
+        let exporter = Exporter::default();
+        for (definition, sample) in [
+            (&def::LOCK_WAIT, 3.0),
+            (&def::LOCK_HOLD, 0.1),
+            (&def::LOCK_HANDOFF, handoff),
+            (&def::LOCK_ACQUISITION_RETRIES, 3.0),
+        ] {
+            let labels = [("lock", "safe"), ("retry", policy)];
+            let histogram = definition.histogram(exporter.registry(), &labels);
+            (0..20).for_each(|_| histogram.record(sample));
+        }
+        let counts = Scrape::of(&exporter.render_overview()).strategies[StrategyId::Safe].clone();
+        let counts = Counts { contended: 20.0, retries: 60.0, ..counts };
+        let fix = latency_alerts(StrategyId::Safe.row(), &counts, servers)[0].fix;
+        assert_eq!(fix == advice::RETRY_DELAY, is_blamed, "{policy} {handoff} {servers}");
     }
 }
 
