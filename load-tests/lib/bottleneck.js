@@ -1,8 +1,9 @@
-// What limited a run: Locklab's CPU, a connection pool, the lock, or k6 itself. Each is named only from a
-// measurement of that cause. A slow or failed run that shows none of them has no named bottleneck.
+// What limited a run: Locklab's CPU, a connection pool, the lock, the retry delay, or k6 itself. Each is named only
+// from a measurement of that cause. A slow or failed run that shows none of them has no named bottleneck.
 
 import { factsOf, statistic, thresholdsOf } from './facts.js';
 import { flagLoad } from './load-flags.js';
+import { VUS_MAX } from './schedule.js';
 import { poolWaitsOf } from './server-waits.js';
 import { allSettings } from './settings.js';
 import { counted, ms, percent } from './text.js';
@@ -23,7 +24,7 @@ const SATURATED = 0.75;
 
 /**
  * @typedef {object} Bottleneck
- * @property {'cpu' | 'pool' | 'lock' | 'generator'} kind
+ * @property {'cpu' | 'pool' | 'lock' | 'retry_delay' | 'generator'} kind
  * @property {string} name For "limited by …".
  * @property {string[]} notes The evidence, and what helps.
  *
@@ -136,29 +137,75 @@ export function waitAdvice(metrics, policy) {
 }
 
 /**
+ * What lets k6 send the clients that it dropped while others waited. A longer wait would drop more of them.
+ * @param {object} metrics
+ * @param {OpenLoad} [load]
+ * @returns {?string} Null if it dropped none.
+ */
+function vusAdvice(metrics, load) {
+  const [sent, dropped] = ['iterations', 'dropped_iterations'].map((name) => statistic(metrics, name, {}, 'count'));
+  if (!load || dropped === 0 || flagLoad()) return null;
+  const waitS = Math.max(...allSettings().map(({ wait_ms: waitMs }) => waitMs / 1000));
+  const needed = Math.min(VUS_MAX, Math.ceil(load.rate * (waitS + load.workS)));
+  const fix = needed > load.vus ? `raise VUS to at most ${needed}` : 'raise VUS';
+  return `k6 sent only ${percent(sent / (sent + dropped))} of the load, because waiting clients kept its VUs busy. ` +
+    `To send more, ${fix}.`;
+}
+
+/**
+ * A retry after a delay samples the lock, so the share that succeeds is that of the time in which it is free.
+ * @param {object} metrics
+ * @param {OpenLoad} [load]
+ * @returns {?number} That share, if it is high, and the lock could have served every client.
+ */
+function idleShare(metrics, load) {
+  const count = (name) => statistic(metrics, name, {}, 'count');
+  const { decided, contention, retries } = factsOf(metrics);
+  const polls = allSettings().every(({ retry }) => !['none', 'notify', 'fifo'].includes(retry));
+  if (!load || !polls || !retries) return null;
+  const holds = decided - count('contended_busy');
+  const share = (contention * decided - count('contended_busy')) / retries;
+  // Clients in a closed loop have no demand of their own.
+  const wanted = flagLoad() ? holds : decided * (1 + count('dropped_iterations') / count('iterations'));
+  // A delay below the hold time leaves gaps that are mostly round trips.
+  const isSlow = count('contended_wait_sum') / retries > count('hold_sum') / holds;
+  return isSlow && share >= 1 - SATURATED && load.utilization * wanted / holds < 1 ? share : null;
+}
+
+/**
  * @param {object} metrics
  * @param {string} [lock] Undefined in a comparison of strategies.
+ * @param {OpenLoad} [load]
  * @returns {Bottleneck[]}
  */
-function lockEvidence(metrics, lock) {
+function lockEvidence(metrics, lock, load) {
   const count = (name) => statistic(metrics, name, {}, 'count');
   const { decided } = factsOf(metrics);
   const cause = { kind: 'lock', name: lock ? `the \`${lock}\` lock` : 'the lock' };
   const evidence = [];
+  const lackedVus = vusAdvice(metrics, load);
 
   const gaveUp = count('contended_busy');
   if (gaveUp / decided > TURNED_AWAY_MIN) {
     const seen = `${gaveUp} of ${decided} purchases found the lock held and gave up, so latency hides the contention.`;
-    evidence.push({ ...cause, notes: [seen, waitAdvice(metrics, 'notify')] });
+    evidence.push({ ...cause, notes: [seen, lackedVus ?? waitAdvice(metrics, 'notify')] });
   }
 
   const share = shareOfLatency(metrics, queueingMs(metrics));
   // Some queueing is normal below capacity. It limits only a closed loop, or a run that was too slow.
   const isTooSlow = thresholdsOf(metrics).some(({ metric, ok }) => !ok && /^(purchase_latency|slow_purchases)/.test(metric));
   if (share >= WAIT_SHARE_MIN && (isTooSlow || flagLoad() || count('dropped_iterations') > 0)) {
-    evidence.push({ ...cause, notes: [`Waiting behind other purchases was ${percent(share)} of the latency.`] });
+    const seen = `Waiting behind other purchases was ${percent(share)} of the latency.`;
+    evidence.push({ ...cause, notes: [seen, ...(lackedVus ? [lackedVus] : [])] });
   }
-  return evidence;
+
+  const idle = evidence.length > 0 ? idleShare(metrics, load) : null;
+  if (idle === null) return evidence;
+  const notes = [
+    `${percent(idle)} of the retries found the lock free, so it was often idle while clients slept.`,
+    'Lower BASE and CAP, or set RETRY=notify.',
+  ];
+  return [{ kind: 'retry_delay', name: 'the retry delay', notes }];
 }
 
 /**
@@ -193,7 +240,7 @@ function generatorEvidence(metrics, load) {
  * @returns {?Bottleneck}
  */
 export function bottleneckOf(metrics, { lock, load }) {
-  const ofLock = lockEvidence(metrics, lock);
+  const ofLock = lockEvidence(metrics, lock, load);
   const causes = [
     ...cpuEvidence(metrics, ofLock.length > 0),
     ...(load?.utilization >= SATURATED ? ofLock : []),

@@ -10,7 +10,7 @@ import { oneOf, wholeNumber } from './config.js';
 export const ARRIVALS = oneOf('ARRIVALS', ['even', 'poisson'], 'even');
 export const IS_POISSON = ARRIVALS === 'poisson';
 
-const VUS_MAX = 10000;
+export const VUS_MAX = 10000;
 /** The stall of k6 that a run should outlast, and the most VUs to spend on that. */
 const STALL_S = 0.2;
 const STALL_VUS_MAX = 500;

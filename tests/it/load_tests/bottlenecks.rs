@@ -73,6 +73,36 @@ async fn only_a_saturated_lock_comes_before_a_full_pool() {
     }
 }
 
+/// Each purchase waits for a minute, and gets the lock with its last retry.
+#[tokio::test]
+async fn lock_that_retries_often_find_free_is_not_blamed() {
+    let _cpu = reserve(Share::Core).await;
+    let run = async |policy, retries: u32| {
+        let mut response = server_with("sold", 60_000, true, &[]);
+        response["retries"] = json!(retries);
+        response["hold_ms"] = json!(0.001);
+        let stub = Stub::start(&response).await;
+        let load = ["--vus=1", "--iterations=2", "PRODUCTS=1", policy];
+        k6(&stub.url, "high-load-test.js", &load).await.report["bottleneck"].clone()
+    };
+    let found = tokio::join!(run("RETRY=fixed", 3), run("RETRY=fixed", 9), run("RETRY=notify", 3));
+    assert_eq!(found, (json!("retry_delay"), json!("lock"), json!("lock")));
+}
+
+/// Each client gives up after a second, during which its VU can send no other.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn unsent_clients_need_more_vus_and_no_longer_wait() {
+    let _cpu = reserve(Share::Core).await;
+    let response = server_with("busy", 1_000, true, &[]);
+    let queueing = |number| Purchase::Slow(if number == 0 { 1 } else { 1_000 });
+    let stub = Stub::with_purchases(&response, queueing).await;
+    let load = ["RATE=20", "DURATION=2s", "VUS=8", "PRODUCTS=1", "RETRY=notify", "WAIT=1s"];
+    let run = k6(&stub.url, "high-load-test.js", &load).await.assert_output("raise VUS");
+    assert!(!run.text.contains("raise WAIT"), "{}", run.text);
+}
+
 /// One VU cannot keep up with purchases that take 500 ms.
 #[tokio::test]
 #[ignore = "slow"]
