@@ -96,7 +96,7 @@ impl HoldsFormat {
     pub(super) fn augment(subcommand: Command) -> Command {
         let (conflicts, order): (&[&str], _) = match subcommand.get_name() {
             NAME => (&MEASUREMENT_FLAGS, 0),
-            compare::NAME => (&compare::WORK_FLAGS, 2),
+            compare::NAME => (&compare::WORK_FLAGS, compare::HOLDS_ORDER + 1),
             _ => return subcommand,
         };
         let flag = |name: &'static str| {

@@ -16,6 +16,8 @@ use locklab_locks::wait::RetryPolicy;
 use locklab_shop::{number, strategy::StrategyId};
 
 pub(super) const NAME: &str = "compare";
+/// The place of `--holds` in the help.
+pub(super) const HOLDS_ORDER: usize = 20;
 /// The flags that `--holds` replaces.
 pub(super) const WORK_FLAGS: [&str; 2] = ["work", "delay"];
 /// The default retry policies: one of each kind. The other policies are variants of a back-off.
@@ -161,6 +163,9 @@ impl CompareOptions {
                  choose-ttl` reads, or `-` for standard input. Each purchase draws its work from \
                  this file, instead of --work. This flag needs --rate",
             );
+        // The help shows these after `--cap`, and after the derived flags.
+        let [wait, max_retries] = [wait, max_retries].map(|it| it.display_order(7));
+        let holds = holds.display_order(HOLDS_ORDER);
         subcommand.args([rate, products, wait, max_retries, holds]).mut_args(|flag| {
             match flag.get_id().as_str() {
                 "rate" | "concurrency" | "work" | "delay" => {
