@@ -295,6 +295,27 @@ async fn capacity() {
     }
 }
 
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn the_flags_of_each_library_are_all_used() {
+    let page = read("docs/capacity.md");
+    let rows = page.lines().filter_map(|row| row.split_once(" | `--retry=")?.1.split_once('`'));
+    let rows = Vec::from_iter(rows.map(|(flags, _)| format!("--retry={flags}")));
+    assert_eq!(rows.len(), 13);
+    for flags in rows {
+        let line =
+            format!("compare --lock=safe --rate=20 --duration=50ms --runs=1 --quiet {flags}");
+        let Output { status, stderr, .. } =
+            measured(command(&Vec::from_iter(line.split(' ')))).await;
+        assert!(
+            status.success() && stderr.is_empty(),
+            "{line}: {}",
+            String::from_utf8_lossy(&stderr)
+        );
+    }
+}
+
 /// The bold words of each result are in the verdict that its command prints.
 #[tokio::test]
 #[ignore = "slow"]

@@ -4,6 +4,8 @@ mod batches;
 mod broken_writes;
 mod cancellation;
 mod histories;
+#[cfg(feature = "slow-tests")]
+mod hot_row_guide;
 mod idempotency;
 mod optimistic;
 mod outage;
