@@ -20,7 +20,8 @@ const SQL: &str =
     "lock-prefix postgres-url postgres-pool-size mysql-url mysql-pool-size sql-timeout";
 /// What a command uses if it starts its own servers, to break them.
 const FAULTS: &str = "log log-format redis-prefix redis-mode redis-pool-size redis-ack-timeout \
-    command-timeout lock-prefix etcd-timeout zookeeper-timeout postgres-pool-size sql-timeout";
+    command-timeout lock-prefix etcd-timeout zookeeper-timeout postgres-pool-size sql-timeout \
+    waiter-limit";
 const SERVERS: &str = "workers max-in-flight keep log-slow otlp-endpoint otlp-sample";
 
 /// The flags that each command uses with its default strategies. All others must get a warning.
@@ -28,14 +29,14 @@ const SERVERS: &str = "workers max-in-flight keep log-slow otlp-endpoint otlp-sa
 #[rustfmt::skip]
 const USED: [(&str, &[&str]); 22] = [
     ("serve", &[LAB, REDLOCK, QUORUM, SQL, SERVERS, "listen servers stock history queue-max embed \
-        drain-delay drain-timeout allowed-hosts admin-token"]),
+        drain-delay drain-timeout allowed-hosts admin-token waiter-limit"]),
     ("healthcheck", &["listen"]),
     ("completions", &[]),
     ("man", &["dir"]),
     ("advise", &[REPORT, LAB, REDLOCK, QUORUM, SQL, "history queue-max backend between buyers \
         change concurrency conflict database details double-sale failover have holders local-work \
         processes protect runs-twice seed survive-failover target ttl work work-when worst \
-        writes-to"]),
+        writes-to waiter-limit"]),
     ("oversell", &[REPORT, LAB, "history all concurrency delay expect lock mistake output \
         processes retry runs seed skip-row-lock stock ttl work"]),
     ("pause", &[REPORT, LAB, "history lock runs seed ttl"]),
@@ -53,7 +54,7 @@ const USED: [(&str, &[&str]); 22] = [
     ("leader", &[REPORT, LAB, QUORUM, "history candidates lock rounds ttl work"]),
     ("run-all", &[REPORT, LAB, "history output processes runs seed"]),
     ("anomaly", &[REPORT, "log log-format history lock-prefix postgres-url mysql-url \
-        mysql-pool-size sql-timeout"]),
+        mysql-pool-size sql-timeout waiter-limit"]),
     ("failover", &[REPORT, FAULTS, "history part runs"]),
     ("partition", &[REPORT, FAULTS, SERVERS, "redis-replicas-acked zookeeper-session-timeout \
         mysql-pool-size concurrency how part purchases restart-delay runs ttl via"]),
@@ -77,6 +78,7 @@ fn value(flag: &Arg) -> String {
         "log" => return STOP.to_owned(),
         "listen" => "127.0.0.1:1",
         "embed" => "redis",
+        "waiter-limit" => "off",
         "redis-mode" => "pooled",
         "redis-replicas-acked" | "latency" => "1",
         _ => default.filter(|it| !it.is_empty()).unwrap_or("localhost"),
@@ -138,6 +140,8 @@ fn a_warning_depends_on_the_other_flags() {
         ("retry --redis-tls-ca=ca.pem", "on an embedded server"),
         ("compare --lock=safe --mysql-pool-size=2", "does not use mysql"),
         ("compare --lock=safe-mysql --mysql-pool-size=2", ""),
+        ("compare --lock=safe-mysql --waiter-limit=on", "no row lock or advisory lock"),
+        ("compare --lock=mysql-lock --waiter-limit=off", ""),
         ("compare --rate=5 --max-in-flight=2", ""),
         ("oversell --lock=queue --queue-max=2", ""),
         ("oversell --lock=atomic --ttl=1s", "--ttl has no effect"),

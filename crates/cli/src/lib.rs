@@ -77,6 +77,8 @@ pub use self::secret::Secret;
 pub use self::server_process::MemberArgs;
 pub use self::sql_connection::DatabaseArgs;
 #[doc(hidden)]
+pub use self::sql_connection::waits_on_connection;
+#[doc(hidden)]
 pub use self::suggestion::suggest;
 pub use self::tls::TlsArgs;
 

@@ -7,7 +7,7 @@ use super::{
     parsers::{micros, positive_duration},
     secret::Secret,
 };
-use locklab_shop::number;
+use locklab_shop::{number, strategy::server::Backend, strategy_key::StrategyKey};
 
 /// The URLs of SQL databases, and how Locklab connects to them.
 #[derive(Debug, Clone, Args)]
@@ -55,5 +55,16 @@ impl DatabaseArgs {
             ("LOCKLAB_MYSQL_POOL_SIZE", self.mysql_pool_size.to_string()),
             ("LOCKLAB_SQL_TIMEOUT", micros(self.sql_timeout)),
         ]
+    }
+}
+
+/// Whether the strategy's clients wait for their lock on a pooled connection, so that
+/// `--waiter-limit` applies. Internal to Locklab.
+#[must_use]
+pub fn waits_on_connection(strategy: StrategyKey) -> bool {
+    let row = strategy.row();
+    match row.has_lock() {
+        true => matches!(row.backend, Backend::Postgres | Backend::MySql),
+        false => row.locks_rows(),
     }
 }

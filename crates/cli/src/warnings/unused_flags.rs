@@ -3,7 +3,7 @@
 use clap::Arg;
 
 use super::workload::Workload;
-use crate::{PartName, RedisMode, scenarios::uses_external_backends};
+use crate::{PartName, RedisMode, scenarios::uses_external_backends, waits_on_connection};
 use locklab_shop::strategy::{
     StrategyId,
     server::{Backend, Store},
@@ -43,6 +43,11 @@ fn of_inherited(id: &str, run: &Workload<'_>) -> Option<String> {
         "max_in_flight" => serves(has_servers || run.values::<f64>("rate").next().is_some()),
         "history" => {
             because(!matches!(command, "choose-ttl" | "partition"), "sets the history itself")
+        }
+        "waiter_limit" => {
+            let has_database = run.uses(Backend::Postgres) || run.uses(Backend::MySql);
+            let is_used = has_database && run.may_run(waits_on_connection);
+            unless(is_used, ", because this run uses no row lock or advisory lock")
         }
         "queue_max" => {
             let has_own_strategies = matches!(command, "anomaly" | "failover" | "partition");

@@ -6,18 +6,9 @@ use super::{
     sweep::{Axis, Sweep},
 };
 use crate::harness::settings::Settings;
-use locklab_cli::{Config, each_once};
+use locklab_cli::{Config, each_once, waits_on_connection};
 use locklab_report::Table;
 use locklab_shop::strategy::server::Backend;
-
-/// Whether the strategy's clients wait for their lock on a pooled connection.
-fn waits_on_connection(cell: &Cell) -> bool {
-    let row = cell.lock.row();
-    match row.has_lock() {
-        true => matches!(row.backend, Backend::Postgres | Backend::MySql),
-        false => row.locks_rows(),
-    }
-}
 
 /// One table of what was recorded for each load. `policies` are those that the results show.
 pub fn table(
@@ -77,7 +68,7 @@ fn pool_cells(config: &Config, cells: &[Cell]) -> [String; 2] {
         [(_, size), ..] => size.to_string(),
         [] => String::new(),
     };
-    let waiter_limit = match cells.iter().any(waits_on_connection) {
+    let waiter_limit = match cells.iter().any(|it| waits_on_connection(it.lock)) {
         true if config.has_waiter_limit() => "on",
         true => "off",
         false => "",
