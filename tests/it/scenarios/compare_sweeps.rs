@@ -96,7 +96,7 @@ async fn every_strategy_draws_the_same_holds() {
     assert_eq!(works.iter().sum::<f64>(), 10.0 * (2.0 + 9.0));
     let latencies = numbers(&atomic["traffic"], "latencies_ms");
     assert!(latencies.iter().zip(&works).all(|(latency, work)| latency >= work), "{atomic}");
-    assert!(column(&report, "settings", "work")[0].starts_with("from "));
+    assert!(file.path().ends_with(column(&report, "settings", "work")[0]));
     assert_eq!(column(&report, "input", "rows-read"), ["2"]);
     assert!(!answer(&report).contains("libraries"), "`mutex` is no Redis lock");
 }

@@ -35,7 +35,7 @@ pub fn table(
         for (column, cell) in table.columns.iter().zip(&mut row) {
             match (column.as_str(), holds) {
                 ("buyer", _) if differs_by_rate => *cell = format!("at {}", rates.join(", ")),
-                ("work", Some(holds)) => *cell = format!("from {}", holds.name),
+                ("work", Some(holds)) => cell.clone_from(&holds.name),
                 ("retry" | "base" | "cap" | "max retries", _) if policies.is_empty() => {
                     *cell = UNKNOWN.to_owned();
                 }
@@ -46,15 +46,16 @@ pub fn table(
                 _ => {}
             }
         }
-        [&row[..], &pool].concat()
+        row.extend(pool.iter().map(|(_, cell)| cell.clone()));
+        row
     };
     table.rows = rows.into_iter().map(row).collect();
-    table.columns.extend(["pool size", "waiter limit"].map(str::to_owned));
+    table.columns.extend(pool.iter().map(|(column, _)| (*column).to_owned()));
     Some(table)
 }
 
-/// The size of the SQL pools, and the waiter limit. Each is empty if it plays no part.
-fn pool_cells(config: &Config, cells: &[Cell]) -> [String; 2] {
+/// The columns of the SQL pools that play a part, and their cells.
+fn pool_cells(config: &Config, cells: &[Cell]) -> Vec<(&'static str, String)> {
     let backends = cells.iter().flat_map(|it| [it.lock.row().backend, it.lock.row().store.into()]);
     let sizes = backends.filter_map(|backend| match backend {
         Backend::Postgres => Some((backend, config.databases.postgres_pool_size)),
@@ -66,12 +67,10 @@ fn pool_cells(config: &Config, cells: &[Cell]) -> [String; 2] {
             format!("{} {its}, {} {others}", <&str>::from(one), <&str>::from(other))
         }
         [(_, size), ..] => size.to_string(),
-        [] => String::new(),
+        [] => return Vec::new(),
     };
-    let waiter_limit = match cells.iter().any(|it| waits_on_connection(it.lock)) {
-        true if config.has_waiter_limit() => "on",
-        true => "off",
-        false => "",
-    };
-    [sizes, waiter_limit.to_owned()]
+    let waiter_limit = if config.has_waiter_limit() { "on" } else { "off" };
+    let has_waiters = cells.iter().any(|it| waits_on_connection(it.lock));
+    let waiter_limit = has_waiters.then(|| ("waiter limit", waiter_limit.to_owned()));
+    [("pool", sizes)].into_iter().chain(waiter_limit).collect()
 }

@@ -10,7 +10,7 @@ use locklab_locks::{step::Step, wait::RetryPolicy};
 use locklab_report::summary::Summary;
 use locklab_shop::{
     measure::{clock::millis, sample},
-    strategy::server::Store,
+    strategy::{StrategyId, server::Store},
 };
 
 /// The largest share of clients that a strategy may turn away, and still cope.
@@ -72,7 +72,11 @@ impl Point {
         let held_share = |rate: f64| rate * fast_hold_s / f64::from(load.products);
         let row = cell.lock.row();
         let is_optimistic = row.heeds_retry() && !cell.lock.has_waiters();
-        let mean_overhead_ms = median(&|it| sample::mean(&it.traffic.hold_overheads_ms));
+        let mean_overhead_ms = match cell.lock == StrategyId::Queue {
+            // Its holds overlap, because each lasts until the client has its result.
+            true => 0.0,
+            false => median(&|it| sample::mean(&it.traffic.hold_overheads_ms)),
+        };
         let mean_hold_s = (work_ms + mean_overhead_ms.max(0.0)) / 1e3;
         // Of optimistic attempts that overlap, only one can sell.
         let takes_turns = cell.lock.has_waiters() || is_optimistic && !cell.lock.is_custom();

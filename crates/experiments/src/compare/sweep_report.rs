@@ -91,13 +91,14 @@ fn holds_notes(holds: &Holds, cells: &[Cell], load: &Load, samples: &[Sample]) -
 
 /// What qualifies the figures of a row.
 fn note(axis: Axis, point: &Point) -> String {
-    let limit = match (point.own_limit(), point.full_pool) {
-        (Some(limit), _) => Some(format!("{limit} (docs/capacity.md#limits)")),
-        (None, Some(flag)) => {
-            Some(format!("the connection pool was full. A larger {flag} may help"))
-        }
-        (None, None) => None,
-    };
+    // A terminal shows this cell apart from its row, so it repeats the value.
+    let at = |note: String| format!("At {}, {note}", axis.words(&point.load));
+    if let Some(limit) = point.own_limit() {
+        return at(format!("{limit} (docs/capacity.md#limits)"));
+    }
+    let pool = point
+        .full_pool
+        .map(|flag| format!("the connection pool was full. A larger {flag} may help"));
     let utilisation = percent(point.utilisation);
     let bound = point.is_p99_a_lower_bound().then(|| match point.is_overloaded() {
         true => format!("the load is {utilisation} of the physical limit, so p99 is a lower bound"),
@@ -105,9 +106,7 @@ fn note(axis: Axis, point: &Point) -> String {
             "the utilisation is {utilisation}, so p99 is a lower bound. A longer --duration helps"
         ),
     });
-    // A terminal shows this cell apart from its row, so it repeats the value.
-    let notes = limit.into_iter().chain(bound);
-    Vec::from_iter(notes.map(|it| format!("At {}, {it}", axis.words(&point.load)))).join(". ")
+    Vec::from_iter(pool.into_iter().chain(bound).map(at)).join(". ")
 }
 
 fn table(axis: Axis, all: &[Series]) -> Table {
