@@ -43,8 +43,8 @@ use locklab_shop::{
 };
 
 /// The end of an answer for which a Redis lock woke its waiters only by default.
-const POLLING_NOTE: &str = "This assumes that a release wakes the next client (retry=notify). Most \
-    Redis lock libraries poll instead, and have a far higher p99. For the flags of yours, see \
+const POLLING_NOTE: &str = "Redis locks ran with retry=notify, which wakes the next client. Most \
+    libraries poll instead, and have a far higher p99. For the flags of yours, see \
     docs/capacity.md#your-library.";
 
 pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, ScenarioError> {
