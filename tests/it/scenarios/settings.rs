@@ -30,9 +30,10 @@ async fn rows_in_every_format(flags: &[&str]) -> Vec<String> {
     let mut tables = list(&report, "parts").iter().flat_map(|part| list(part, "tables"));
     let table = tables.find(|table| table["id"] == "settings").unwrap();
     let ids = ["buyer", "work", "ttl", "retry", "base", "cap", "wait", "max-retries"];
-    assert_eq!(table["column_ids"], json!(ids));
+    // `compare` appends the settings of its SQL pools.
+    assert_eq!(json!(list(table, "column_ids")[..ids.len()]), json!(ids));
     let cells = list(table, "rows").iter().flat_map(|row| row.as_array().unwrap());
-    rows.push(cells.map(|it| it.as_str().unwrap()).collect::<Vec<_>>().join(" "));
+    rows.push(words(&cells.map(|it| it.as_str().unwrap()).collect::<Vec<_>>().join(" ")));
 
     if let Ok(export) = fs::read(folder.path().join("run.json")) {
         let export: Value = serde_json::from_slice(&export).unwrap();

@@ -46,16 +46,15 @@ pub fn table(
                 _ => {}
             }
         }
-        row.extend(pool.iter().map(|(_, cell)| cell.clone()));
-        row
+        [&row[..], &pool].concat()
     };
     table.rows = rows.into_iter().map(row).collect();
-    table.columns.extend(pool.iter().map(|(column, _)| (*column).to_owned()));
+    table.columns.extend(["pool", "waiter limit"].map(str::to_owned));
     Some(table)
 }
 
-/// The columns of the SQL pools that play a part, and their cells.
-fn pool_cells(config: &Config, cells: &[Cell]) -> Vec<(&'static str, String)> {
+/// The size of the SQL pools, and the waiter limit. Each is empty if it plays no part.
+fn pool_cells(config: &Config, cells: &[Cell]) -> [String; 2] {
     let backends = cells.iter().flat_map(|it| [it.lock.row().backend, it.lock.row().store.into()]);
     let sizes = backends.filter_map(|backend| match backend {
         Backend::Postgres => Some((backend, config.databases.postgres_pool_size)),
@@ -67,10 +66,9 @@ fn pool_cells(config: &Config, cells: &[Cell]) -> Vec<(&'static str, String)> {
             format!("{} {its}, {} {others}", <&str>::from(one), <&str>::from(other))
         }
         [(_, size), ..] => size.to_string(),
-        [] => return Vec::new(),
+        [] => String::new(),
     };
     let waiter_limit = if config.has_waiter_limit() { "on" } else { "off" };
     let has_waiters = cells.iter().any(|it| waits_on_connection(it.lock));
-    let waiter_limit = has_waiters.then(|| ("waiter limit", waiter_limit.to_owned()));
-    [("pool", sizes)].into_iter().chain(waiter_limit).collect()
+    [sizes, if has_waiters { waiter_limit } else { "" }.to_owned()]
 }

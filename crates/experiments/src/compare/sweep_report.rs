@@ -168,9 +168,6 @@ fn chart(
             let (value, Summary { least, most, .. }) = figure(point);
             [least, value, most].map(|it| (axis.value(&point.load), it))
         });
-        let failed = series.points.iter().map(|it| it.turned_away).fold(0.0, f64::max);
-        let name =
-            if failed > 0.0 { format!("{name} (up to {} failed)", percent(failed)) } else { name };
         Curve { name, points: points.collect() }
     };
     let lines = all.iter().map(curve).collect();
