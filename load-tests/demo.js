@@ -75,8 +75,9 @@ const SIGNS = { fixed: 1, jitter: -1 };
 
 export const options = {
   tags: { testid: `demo-${Date.now().toString(36)}` },
+  // The idle second between two phases lets /live tell their purchases apart.
   scenarios: Object.fromEntries(NAMES.map((name, index) => [
-    name, { executor: 'constant-vus', vus: 8, startTime: `${10 * index}s`, duration: '9s' },
+    name, { executor: 'constant-vus', vus: 8, startTime: `${10 * index}s`, duration: '8s' },
   ])),
   thresholds: {
     checks: ['rate==1'],

@@ -6,7 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use enum_map::EnumMap;
 use strum::VariantArray;
 
-use locklab_locks::{clients::metrics as clients, fault, metrics::Definition, mistake::Mistake};
+use locklab_locks::{
+    clients::metrics as clients, fault, metrics::Definition, mistake::Mistake, wait::RetryPolicy,
+};
 use locklab_shop::{
     metrics::definitions as def,
     outcome::Outcome,
@@ -75,6 +77,9 @@ const STRATEGY_METRICS: &[(&Definition, Read<Counts>)] = &[
     (&def::LOCK_ACQUISITION_RETRIES, |it, labels, value| {
         if labels.get("le").is_empty() && !matches!(labels.get("retry"), "notify" | "fifo") {
             it.polls += value;
+        }
+        if let ("+Inf", Ok(policy)) = (labels.get("le"), labels.get("retry").parse()) {
+            it.policies[policy] += value;
         }
     }),
     (&def::LOCK_HOLD_LAG, |it, labels, value| it.hold_lag.read(labels, value)),
@@ -175,6 +180,8 @@ pub struct Counts {
     pub oversold: f64,
     /// Units that others had sold, and that a write put back into the stock.
     pub lost_updates: f64,
+    /// Waits for a lock that have ended, by their retry policy.
+    pub policies: EnumMap<RetryPolicy, f64>,
     /// Purchases with a `mistake` parameter. No count is 0.
     pub mistakes: BTreeMap<Mistake, f64>,
     /// How long buyers waited for the lock, in seconds.
@@ -198,6 +205,9 @@ impl Counts {
     fn add(&mut self, other: &Self, factor: f64) {
         for (outcome, count) in &other.purchases {
             self.purchases[outcome] += factor * count;
+        }
+        for (policy, count) in &other.policies {
+            self.policies[policy] += factor * count;
         }
         for (sum, delta) in self.numbers().into_iter().zip(other.clone().numbers()) {
             *sum += factor * *delta;

@@ -64,7 +64,7 @@ async fn charts_are_legible_on_a_phone() {
         browser.set_viewport(width, false).await;
         let scales = browser.eval(scales).await;
         let scales: Vec<f64> = serde_json::from_value(scales).unwrap();
-        assert!(scales.len() == 10 && scales.iter().all(|it| *it > 0.9), "{width} px: {scales:?}");
+        assert!(scales.len() == 9 && scales.iter().all(|it| *it > 0.9), "{width} px: {scales:?}");
     }
 }
 

@@ -172,18 +172,25 @@ fn curve(chart: &Chart, points: &[(f64, f64)], stroke: Stroke) -> Markup {
 
 /// Draws a time series at this width, with gaps where there is no data.
 pub fn course(course: &TimeSeries, across: i32) -> Markup {
-    draw_time_series(course, |pixels| time_ticks(course.seconds, pixels).collect(), &[], across)
+    draw_time_series(
+        course,
+        |pixels| time_ticks(course.seconds, pixels).collect(),
+        &[],
+        &[],
+        across,
+    )
 }
 
 /// Like [`course`], for an axis from which periods were cut out at the positions `cuts`. Such an
-/// axis is not linear, so the caller supplies its `labels`.
+/// axis is not linear, so the caller supplies its `labels`. A numbered line marks each of `starts`.
 pub fn course_with_cuts(
     course: &TimeSeries,
     labels: &[(f64, String)],
     cuts: &[f64],
+    starts: &[(f64, usize)],
     across: i32,
 ) -> Markup {
-    draw_time_series(course, |_| labels.to_vec(), cuts, across)
+    draw_time_series(course, |_| labels.to_vec(), cuts, starts, across)
 }
 
 /// `time_labels` receives the length of the time axis, in pixels.
@@ -191,6 +198,7 @@ fn draw_time_series(
     course: &TimeSeries,
     time_labels: impl Fn(i32) -> Vec<(f64, String)>,
     cuts: &[f64],
+    starts: &[(f64, usize)],
     across: i32,
 ) -> Markup {
     let TimeSeries { title, y: unit, seconds, lines, limit, marks } = course;
@@ -220,7 +228,7 @@ fn draw_time_series(
         @for x in cuts.iter().map(|at| chart.x.at(*at)) {
             (line(&[(x, chart.y.pixels.1), (x, bottom)], FAINT, 1, Some("1 3")))
         }
-        (self::marks(&chart, marks))
+        (self::marks(&chart, starts, marks))
         @if lines.is_empty() {
             (line(&ends(0.0), GRID, 1, None))
             (text("No data", ((left + right) / 2, bottom / 2), "middle", &label))
@@ -300,24 +308,28 @@ fn visible(run: &[(f64, f64)], seconds: f64) -> Vec<(f64, f64)> {
     }
 }
 
-/// A tick for each mark at the upper edge, where it hides no line, and its letter if there is room.
-fn marks(chart: &Chart, marks: &[(f64, char)]) -> Markup {
-    let (_, top) = chart.y.pixels;
-    let mut last = i32::MIN;
-    let drawn = marks.iter().map(|&(at, letter)| {
-        let x = chart.x.at(at);
-        let has_room = x.saturating_sub(last) >= MARK_GAP_MIN;
-        if has_room {
-            last = x;
+/// A line for each start, and a tick for each mark at the upper edge, where it hides no line. They
+/// get their labels while there is room, the starts first.
+fn marks(chart: &Chart, starts: &[(f64, usize)], marks: &[(f64, char)]) -> Markup {
+    let (bottom, top) = chart.y.pixels;
+    let mut labelled: Vec<i32> = Vec::new();
+    let mut label = |x: i32, caption: String, font: &Font| {
+        let has_room = labelled.iter().all(|other| (x - other).abs() >= MARK_GAP_MIN);
+        labelled.extend(has_room.then_some(x));
+        html! { @if has_room { (text(&caption, (x, 8), "middle", font)) } }
+    };
+    html! {
+        @for (at, number) in starts {
+            @let x = chart.x.at(*at);
+            (line(&[(x, top), (x, bottom)], GRID, 1, None))
+            (label(x, number.to_string(), &BOLD))
         }
-        html! {
+        @for (at, letter) in marks {
+            @let x = chart.x.at(*at);
             (line(&[(x, top), (x, top + TICK)], FAINT, 1, None))
-            @if has_room {
-                (text(&letter.to_string(), (x, 8), "middle", &Font { colour: FAINT, ..BOLD }))
-            }
+            (label(x, letter.to_string(), &Font { colour: FAINT, ..BOLD }))
         }
-    });
-    html! { @for mark in drawn { (mark) } }
+    }
 }
 
 #[cfg(test)]

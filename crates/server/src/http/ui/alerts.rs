@@ -104,12 +104,16 @@ fn is_oversell(alert: &Alert) -> bool {
     ["Oversold", "UnsafeStrategyOversold"].contains(&alert.alert)
 }
 
-/// The banners of the Live page: every oversell, which add up to `oversold` units, and then the most
-/// serious other alert.
+/// The banner of the Live page. It has every oversell, which add up to `oversold` units, and any
+/// unrelated critical alert. Without an oversell, it has the most serious alert.
 pub fn summary(problems: &[Alert], oversold: u64) -> Markup {
-    let mut oversells = problems.iter().filter(|it| is_oversell(it)).peekable();
-    let has_oversell = oversells.peek().is_some();
-    let other = unexpected(problems).find(|it| !is_oversell(it));
+    let oversells = Vec::from_iter(problems.iter().filter(|it| is_oversell(it)));
+    // These accompany an oversell, and have tiles of their own.
+    let is_related =
+        |it: &Alert| is_oversell(it) || ["LostUpdates", "TtlViolations"].contains(&it.alert);
+    let unrelated = problems.iter().find(|it| it.severity == Severity::Critical && !is_related(it));
+    let worst = unexpected(problems).next();
+    let count = counted(unexpected(problems).count() as u64, "problem", "problems");
     let sentence = |alert: &Alert| {
         html! {
             @match alert.severity {
@@ -122,20 +126,18 @@ pub fn summary(problems: &[Alert], oversold: u64) -> Markup {
     };
     html! {
         div #live-status {
-            @if has_oversell {
+            @if !oversells.is_empty() {
                 p.status.wrong {
                     strong { (counted(oversold, "unit", "units")) " oversold" } " "
-                    span { @for alert in oversells { (sentence(alert)) } }
+                    span { @for alert in oversells.into_iter().chain(unrelated) { (sentence(alert)) } }
+                    a href="/problems" { @if worst.is_some() { (count) } @else { "Details" } }
+                }
+            } @else if let Some(worst) = worst {
+                p.status.(label(worst.severity).0) {
+                    strong { (count) } " " span { (sentence(worst)) }
                     a href="/problems" { "Details" }
                 }
-            }
-            @if let Some(other) = other {
-                p.status.(label(other.severity).0) {
-                    strong { (counted(unexpected(problems).count() as u64, "problem", "problems")) } " "
-                    span { (sentence(other)) }
-                    a href="/problems" { "Details" }
-                }
-            } @else if !has_oversell {
+            } @else {
                 p.status.right {
                     strong { "No problems" } " "
                     span { "All monitored backends are up, and nothing was oversold." (unmonitored()) }
@@ -261,6 +263,18 @@ pub fn full(backends: &Backends) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn an_oversell_does_not_hide_an_unrelated_critical_alert() {
+        let alerts = ["Oversold", "LostUpdates", "LockStuck"].map(|alert| Alert {
+            alert,
+            what: alert.to_owned(),
+            fix: "",
+            severity: Severity::Critical,
+        });
+        let banner = summary(&alerts, 1).into_string();
+        assert_eq!(alerts.map(|it| banner.contains(it.alert)), [true, false, true], "{banner}");
+    }
 
     #[test]
     fn only_an_expected_oversell_is_called_intended() {

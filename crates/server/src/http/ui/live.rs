@@ -2,6 +2,7 @@
 
 mod charts;
 mod event_list;
+mod runs;
 mod time_axis;
 
 use std::sync::Arc;
@@ -56,8 +57,7 @@ pub async fn live(State(app): State<Arc<App>>) -> Page {
     let page_body = app.live.open(View::Live, render).await;
     let main = html! {
         p.lead {
-            "Up to five minutes of metrics from " (process_table::scope_label(&app.fleet))
-            ". The charts skip idle periods, at the dotted lines, and widen short runs. "
+            "Up to five minutes of metrics from " (process_table::scope_label(&app.fleet)) ". "
             (ui::request_button(&["live/clear"], "Clear"))
         }
         div.live data-stream="/events?page=live" {
@@ -76,7 +76,8 @@ pub async fn live(State(app): State<Arc<App>>) -> Page {
             (page_body)
         }
         p.note {
-            "Some demo races run their buyers in child processes, for example to pause or kill \
+            "The charts skip idle periods, at the dotted lines, and widen short runs. \
+             Some demo races run their buyers in child processes, for example to pause or kill \
              them. This page does not count purchases from child processes. You can find their \
              audit results on the "
             a href="/products" { "Products" } " page."
@@ -111,25 +112,29 @@ fn render_page(series_store: &TimeSeriesStore, fleet: &Fleet, problems: &[Alert]
         (alerts::summary(problems, total(series_store).oversold as u64))
         (now(series_store))
         div.charts {
-            @for (chart, drawing) in charts::draw(series_store) {
+            @for (index, (chart, drawing)) in charts::draw(series_store).into_iter().enumerate() {
+                @if index == charts::MAIN_CHARTS { (events(series_store)) }
                 figure.panel {
                     figcaption { (chart.title) " " small { (chart.description) } }
                     div #(chart.id) { (drawing) }
                 }
             }
-            figure.panel.events {
-                figcaption {
-                    "Events "
-                    small {
-                        (charts::MARK) " marks resets (restocks), faults, spikes and outages in the charts"
-                    }
-                }
-                div tabindex="0" role="group" aria-label="Events" { (event_list::render(series_store)) }
-            }
         }
         h2 { "By strategy" }
         (strategies(series_store))
         (process_table::table(series_store, fleet))
+    }
+}
+
+fn events(series_store: &TimeSeriesStore) -> Markup {
+    html! {
+        figure.panel.events {
+            figcaption {
+                "Events "
+                small { "Newest first. In the charts, each number marks where that run began" }
+            }
+            div tabindex="0" role="group" aria-label="Events" { (event_list::render(series_store)) }
+        }
     }
 }
 
@@ -153,7 +158,8 @@ fn total(series_store: &TimeSeriesStore) -> Counts {
     all
 }
 
-/// The tiles. A fault is red, and is marked as expected if it raises no alert.
+/// The tiles. A fault is red, and is marked as expected if it raises no alert. A figure of Locklab's
+/// own health has a tile only while it is bad, and is otherwise part of one line.
 fn now(series_store: &TimeSeriesStore) -> Markup {
     let all = total(series_store);
     let mut sold = 0.0;
@@ -169,7 +175,7 @@ fn now(series_store: &TimeSeriesStore) -> Markup {
     let open = reading.into_iter().flat_map(|it| &it.circuits).filter(|(_, it)| *it != "closed");
     let open: Vec<String> =
         open.map(|(it, state)| format!("{it} {}", state.replace('_', " "))).collect();
-    let closed = if open.is_empty() { "Closed".to_owned() } else { open.join(", ") };
+    let closed = if open.is_empty() { "closed".to_owned() } else { open.join(", ") };
     let rate = if rate < 1e3 { short(rate) } else { ui::format_thousands(rate) };
     let active = firing_alerts(series_store);
     let is_in_doubt = active.iter().any(|it| it.severity == Severity::PossiblyExpected);
@@ -190,20 +196,26 @@ fn now(series_store: &TimeSeriesStore) -> Markup {
         fault("TTL violations", all.violations, "TtlViolations"),
         ("Throughput", format!("{rate}/s"), true, false),
         ("Retries", ui::format_thousands(all.retries), true, false),
+    ];
+    let health = [
         ("Scheduler wait", scheduler_wait, !is_saturated, false),
         ("Requests shed", ui::format_thousands(shed), shed == 0.0, false),
         ("Backends up", format!("{up} of {servers}"), up == servers, false),
         ("Circuit breakers", closed, open.is_empty(), false),
     ];
+    let (healthy, unhealthy): (Vec<_>, Vec<_>) = health.iter().partition(|(_, _, it, _)| *it);
+    let healthy =
+        Vec::from_iter(healthy.iter().map(|(name, value, ..)| format!("{name}: {value}")));
     html! {
         dl.tiles #live-now {
-            @for (name, value, is_right, is_expected) in &tiles {
+            @for (name, value, is_right, is_expected) in tiles.iter().chain(unhealthy) {
                 div class=[(!is_right).then_some("wrong")] {
                     dt { (name) } dd { (value) }
                     @if *is_expected { " " dd.expected { "expected" } }
                 }
             }
         }
+        p.seen #live-health { (healthy.join(" · ")) }
     }
 }
 
@@ -317,6 +329,19 @@ mod tests {
     }
 
     #[test]
+    fn health_has_a_tile_only_while_it_is_bad() {
+        let render = |is_up| {
+            let mut series_store = TimeSeriesStore::default();
+            let up = BTreeMap::from([("redis".to_owned(), is_up)]);
+            series_store.add(Instant::now(), Scrape { up, ..Scrape::default() }, BTreeMap::new());
+            now(&series_store).into_string()
+        };
+        let (up, down) = (render(true), render(false));
+        assert!(up.contains("Backends up: 1 of 1") && !up.contains("<dt>Backends"), "{up}");
+        assert!(down.contains("<dt>Backends up</dt><dd>0 of 1") && !down.contains("up:"), "{down}");
+    }
+
+    #[test]
     fn every_oversell_is_red() {
         for (id, is_expected) in [(StrategyId::None, true), (StrategyId::Safe, false)] {
             let mut series_store = TimeSeriesStore::default();
@@ -338,7 +363,7 @@ mod tests {
     }
 
     #[test]
-    fn oversells_come_before_warnings_and_add_up_to_the_tile() {
+    fn one_banner_has_the_oversells_which_add_up_to_the_tile() {
         let mut series_store = TimeSeriesStore::default();
         let start = Instant::now();
         series_store.add(start, Scrape::default(), BTreeMap::new());
@@ -353,10 +378,10 @@ mod tests {
         series_store.add(start + Duration::from_secs(1), reading, BTreeMap::new());
         let oversold = total(&series_store).oversold as u64;
         let banners = alerts::summary(&firing_alerts(&series_store), oversold).into_string();
-        let texts =
-            ["72 units oversold", "oversold 68 units", "oversold 4 units", "99% contention"];
+        let texts = ["72 units oversold", "oversold 68 units", "oversold 4 units", "1 problem"];
         let places = texts.map(|text| banners.find(text));
         assert!(places[0].is_some() && places.is_sorted(), "{banners}");
+        assert_eq!(banners.matches("<p ").count(), 1, "{banners}");
         assert!(now(&series_store).into_string().contains("<dd>72</dd>"));
     }
 }

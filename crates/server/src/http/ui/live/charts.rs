@@ -5,7 +5,10 @@ use std::collections::BTreeSet;
 use maud::Markup;
 use strum::VariantArray;
 
-use super::time_axis::{Step, TimeAxis};
+use super::{
+    runs,
+    time_axis::{Step, TimeAxis},
+};
 use crate::http::ui::live_data::{
     alert_rules::SCHEDULER_WAIT_THRESHOLD, time_series::TimeSeriesStore,
 };
@@ -24,8 +27,11 @@ pub const MARK: char = '▼';
 const NO_DATA: f64 = f64::NAN;
 /// The style of a line in the colour of text, which no strategy has.
 const INK: usize = 4;
-/// Most servers add no latency. This chart then has no drawing, and the stylesheet hides it.
+/// While these charts have nothing to show, they have no drawing, and the stylesheet hides them.
 const ADDED_LATENCY_ID: &str = "live-latency";
+const SCHEDULER_WAIT_ID: &str = "live-scheduler";
+/// How many charts come before the events.
+pub const MAIN_CHARTS: usize = 3;
 
 pub struct Chart {
     pub id: &'static str,
@@ -44,7 +50,7 @@ const CHARTS: [Chart; 11] = [
     Chart {
         id: "live-contention",
         title: "Contention",
-        description: "Share of purchases that found the lock held, or waited behind another",
+        description: "Share of purchases that found the lock held, or queued",
         unit: "%",
         lines: |steps| by_strategy(steps, |it| 1e2 * it.contention().unwrap_or(NO_DATA)),
         limit: None,
@@ -123,7 +129,7 @@ const CHARTS: [Chart; 11] = [
         limit: Some(100.0),
     },
     Chart {
-        id: "live-scheduler",
+        id: SCHEDULER_WAIT_ID,
         title: "Scheduler wait",
         description: "Mean wait for Locklab's CPU, before a purchase or a retry starts. The dashed \
             line is the alert's threshold",
@@ -137,6 +143,10 @@ const CHARTS: [Chart; 11] = [
 pub fn draw(store: &TimeSeriesStore) -> impl IntoIterator<Item = (Chart, Markup)> {
     let axis = TimeAxis::of(store);
     let steps = axis.steps();
+    // A sample covers the time before its position.
+    let start =
+        |(number, run): &(usize, runs::Run)| Some((axis.position(run.began)? - 0.5, *number));
+    let starts = Vec::from_iter(runs::numbered(store).iter().filter_map(start));
     CHARTS.map(|chart| {
         let marks = store.happened.iter().filter_map(|event| axis.position(event.at));
         let series = TimeSeries {
@@ -147,10 +157,12 @@ pub fn draw(store: &TimeSeriesStore) -> impl IntoIterator<Item = (Chart, Markup)
             limit: chart.limit,
             marks: marks.map(|at| (at, MARK)).collect(),
         };
-        if chart.id == ADDED_LATENCY_ID && series.lines.is_empty() {
+        let mut points = series.lines.iter().flat_map(|(_, line)| &line.points);
+        let is_notable = points.any(|(_, value)| *value > chart.limit.unwrap_or_default());
+        if [ADDED_LATENCY_ID, SCHEDULER_WAIT_ID].contains(&chart.id) && !is_notable {
             return (chart, Markup::default());
         }
-        (chart, svg::course_with_cuts(&series, &axis.labels(), &axis.cuts(), CHART_WIDTH))
+        (chart, svg::course_with_cuts(&series, &axis.labels(), &axis.cuts(), &starts, CHART_WIDTH))
     })
 }
 
@@ -324,7 +336,22 @@ mod tests {
         assert_eq!(lines.iter().filter(|(_, line)| is_in_bucket(line)).count(), 2);
 
         let empty = draw(&store).into_iter().filter(|(_, drawing)| drawing.0.is_empty());
-        assert_eq!(Vec::from_iter(empty.map(|(chart, _)| chart.title)), ["Added latency"]);
+        let titles = Vec::from_iter(empty.map(|(chart, _)| chart.title));
+        assert_eq!(titles, ["Added latency", "Scheduler wait"]);
+    }
+
+    #[test]
+    fn a_long_scheduler_wait_is_drawn_with_the_number_of_its_run() {
+        let exporter = Exporter::default();
+        let mut store = TimeSeriesStore::default();
+        let start = Instant::now();
+        store.add(start, Scrape::default(), BTreeMap::new());
+        def::SCHEDULER_WAIT.histogram(exporter.registry(), &[]).record(1.0);
+        let mut reading = Scrape::of(&exporter.render_overview());
+        reading.strategies[StrategyId::Safe].purchases[Outcome::Sold] = 1.0;
+        store.add(start + Duration::from_secs(1), reading, BTreeMap::new());
+        let (_, drawing) = draw(&store).into_iter().last().unwrap();
+        assert!(drawing.0.contains(">1</text>"), "{}", drawing.0);
     }
 
     #[test]

@@ -4,57 +4,19 @@
 use std::cmp::Reverse;
 
 use maud::{Markup, html};
-use tokio::time::{Duration, Instant};
+use tokio::time::Instant;
 
-use crate::http::ui::{
-    format_thousands,
-    live_data::{alert_rules::mistake_facts, time_series::TimeSeriesStore},
-};
-use locklab_api::scrape::Counts;
+use super::{charts::MARK, runs};
+use crate::http::ui::live_data::time_series::TimeSeriesStore;
 use locklab_report::html::prose;
-use locklab_shop::{
-    outcome::Outcome,
-    strategy_key::{StrategyKey, StrategyMap},
-};
 
-/// A strategy's run ends if it is idle for longer than this.
-const RUN_GAP: Duration = Duration::from_millis(3_500);
-
-/// The purchases of one strategy, without a long gap.
-struct Run {
-    ended: Instant,
-    counts: Counts,
-}
-
-/// When each run was last active, and its result.
-fn runs(store: &TimeSeriesStore) -> Vec<(Instant, String)> {
-    let mut runs = StrategyMap::<Vec<Run>>::default();
-    for second in &store.seconds {
-        for (_, id, counts) in &second.strategies {
-            match runs[*id].last_mut().filter(|run| second.at - run.ended <= RUN_GAP) {
-                Some(run) => {
-                    run.ended = second.at;
-                    run.counts.merge(counts);
-                }
-                None => runs[*id].push(Run { ended: second.at, counts: counts.clone() }),
-            }
-        }
-    }
-    let runs = runs.entries().flat_map(|(id, runs)| runs.iter().map(move |run| (id, run)));
-    let describe = |(id, Run { ended, counts }): (StrategyKey, &Run)| {
-        let [sold, oversold] =
-            [counts.purchases[Outcome::Sold], counts.oversold].map(format_thousands);
-        let mistakes: String = mistake_facts(counts).map(|it| format!("; {it}")).collect();
-        (*ended, format!("`lock={}`: {sold} sold, {oversold} oversold{mistakes}", id.row().name))
-    };
-    runs.filter(|(_, run)| run.counts.all() > 0.0).map(describe).collect()
-}
-
-/// The list, the newest event first.
+/// The list, the newest event first. Each line begins with its mark in the charts.
 pub fn render(store: &TimeSeriesStore) -> Markup {
-    let mut events = runs(store);
-    events.extend(store.happened.iter().rev().map(|event| (event.at, event.what.clone())));
-    events.sort_by_key(|(at, _)| Reverse(*at));
+    let runs = runs::numbered(store).into_iter().rev();
+    let mut events =
+        Vec::from_iter(runs.map(|(number, run)| (run.ended, number.to_string(), run.describe())));
+    events.extend(store.happened.iter().rev().map(|it| (it.at, MARK.to_string(), it.what.clone())));
+    events.sort_by_key(|(at, ..)| Reverse(*at));
     let ago = |at: Instant| store.last.as_ref().map_or(0, |(now, _)| (*now - at).as_secs());
     // A backend that has been down for the whole window has no event in it.
     let is_up = store.last.iter().all(|(_, reading)| reading.up.values().all(|is_up| *is_up));
@@ -67,8 +29,11 @@ pub fn render(store: &TimeSeriesStore) -> Markup {
             }
             @if !events.is_empty() {
                 ol.happened {
-                    @for (at, what) in &events {
-                        li { span { (prose(what)) } " " span.seen { (ago(*at)) " s ago" } }
+                    @for (at, mark, what) in &events {
+                        li {
+                            b { (mark) } " " span { (prose(what)) } " "
+                            span.seen { (ago(*at)) " s ago" }
+                        }
                     }
                 }
             }
@@ -80,24 +45,10 @@ pub fn render(store: &TimeSeriesStore) -> Markup {
 mod tests {
     use std::collections::BTreeMap;
 
+    use tokio::time::Duration;
+
     use super::*;
     use locklab_api::scrape::Scrape;
-    use locklab_shop::strategy::StrategyId;
-
-    #[test]
-    fn each_run_is_listed_with_its_result() {
-        let mut store = TimeSeriesStore::default();
-        let start = Instant::now();
-        for (second, sold, oversold) in [(0, 0.0, 0.0), (1, 1.0, 0.0), (3, 5.0, 4.0), (9, 6.0, 4.0)]
-        {
-            let mut reading = Scrape::default();
-            reading.strategies[StrategyId::Safe].purchases[Outcome::Sold] = sold;
-            reading.strategies[StrategyId::Safe].oversold = oversold;
-            store.add(start + Duration::from_secs(second), reading, BTreeMap::new());
-        }
-        let runs: Vec<String> = runs(&store).into_iter().map(|(_, what)| what).collect();
-        assert_eq!(runs, ["`lock=safe`: 5 sold, 4 oversold", "`lock=safe`: 1 sold, 0 oversold"]);
-    }
 
     #[test]
     fn long_outage_is_still_reported() {
