@@ -4,8 +4,12 @@ use parking_lot::Mutex;
 use tokio::time::Instant;
 
 use super::{
-    attempt_limit, fifo::TransferableLease, lock_scope, locked_purchase::LockedPurchase,
-    metrics::Attempted, wait_observer::WaitObserver,
+    attempt_limit::{self, Admitted},
+    fifo::TransferableLease,
+    lock_scope,
+    locked_purchase::LockedPurchase,
+    metrics::Attempted,
+    wait_observer::WaitObserver,
 };
 use crate::{
     order::{
@@ -75,47 +79,85 @@ impl<'a> LockRequest<'a> {
     /// Makes one attempt. With `limit`, waits in the backend's queue. After `Ok(None)`, the order
     /// may retry.
     pub async fn attempt(&self, limit: Option<WaitLimit<'_>>) -> Result<Option<NewLease>, Failure> {
-        let LockedPurchase { order, manager, shop, stock, observer, .. } = *self.purchase;
-        let strategy = order.strategy;
-        let mut admitted = None;
-        // The SQL locks have an admission of their own for their queues.
-        let is_self_limited = limit.is_some() && manager.lock().shares_sessions();
-        if !is_self_limited && attempt_limit::applies_to(strategy) {
-            let queue = limit.map(|_| self.name);
-            let admit = shop.attempt_limits[strategy].admit(order, queue, self.until);
-            // Boxed, so that other purchases need no room for it.
-            admitted = Box::pin(admit).await.map_err(failed_at(Step::Acquire))?;
-            if admitted.is_none() {
-                return Err(self.purchase.product_queue_timeout());
-            }
-        }
-        // Read before the lease is requested: see `Generation`.
-        let (generation, is_generation_reused) = if let Some(reused) = self.reused_generation() {
-            (reused, true)
-        } else {
-            (open_generation(self.product, stock.generation(self.product).await)?, false)
-        };
+        let mut admitted = self.admit(limit).await?;
+        let (generation, is_generation_reused) = self.generation().await?;
         let requested_at = Instant::now();
-        let scoped = lock_scope::scoped(manager, strategy, generation.lineage());
+        let Some(lease) = self.request(&generation, admitted.as_deref_mut(), limit).await? else {
+            self.keep_for_retry(generation);
+            return Ok(None);
+        };
+        Ok(Some(NewLease {
+            is_generation_reused,
+            ..NewLease::new(lease, generation, requested_at)
+        }))
+    }
+
+    /// Whether the attempt waits in the queue of an SQL lock, which has an admission of its own.
+    fn is_self_limited(&self, limit: Option<WaitLimit<'_>>) -> bool {
+        limit.is_some() && self.purchase.manager.lock().shares_sessions()
+    }
+
+    /// Waits until the attempt may be sent. `None`: it needs no admission.
+    async fn admit(
+        &self,
+        limit: Option<WaitLimit<'_>>,
+    ) -> Result<Option<Box<Admitted<'a>>>, Failure> {
+        let LockedPurchase { order, shop, .. } = *self.purchase;
+        if self.is_self_limited(limit) || !attempt_limit::applies_to(order.strategy) {
+            return Ok(None);
+        }
+        let queue = limit.map(|_| self.name);
+        let admit = shop.attempt_limits[order.strategy].admit(order, queue, self.until);
+        // Boxed, so that other purchases need no room for it.
+        let admitted = Box::pin(admit).await.map_err(failed_at(Step::Acquire))?;
+        admitted.map(Some).ok_or_else(|| self.purchase.product_queue_timeout())
+    }
+
+    /// The product's generation, and whether an earlier attempt has read it. It must be read before
+    /// the lease is requested: see [`Generation`].
+    async fn generation(&self) -> Result<(Generation, bool), Failure> {
+        if let Some(reused) = self.last_attempt.lock().generation.take() {
+            return Ok((reused, true));
+        }
+        let reply = self.purchase.stock.generation(self.product).await;
+        Ok((open_generation(self.product, reply)?, false))
+    }
+
+    fn keep_for_retry(&self, generation: Generation) {
+        // A purchase with faults or a mistake must not start over, which would repeat them.
+        let may_start_over = self.purchase.order.faults.is_empty();
+        self.last_attempt.lock().generation = may_start_over.then_some(generation);
+    }
+
+    /// Requests the lease from the lock service. With `limit`, waits in its queue.
+    async fn request(
+        &self,
+        generation: &Generation,
+        admitted: Option<&mut Admitted<'_>>,
+        limit: Option<WaitLimit<'_>>,
+    ) -> Result<Option<Box<Lease>>, Failure> {
+        let LockedPurchase { order, manager, observer, .. } = *self.purchase;
+        let scoped = lock_scope::scoped(manager, order.strategy, generation.lineage());
         let manager = scoped.as_deref().unwrap_or(manager);
-        // An attempt that has a permit must not wait, so it joins the queue in a second pass.
-        let mut may_queue = admitted.as_ref().is_none_or(|it| it.permit.is_none());
+        let is_self_limited = self.is_self_limited(limit);
         // An attempt that does not queue returns its connection at once.
         let queue_observer = is_self_limited.then_some(observer);
         let on_connected = move || queue_observer.map_or((), WaitObserver::set_connected);
-        let acquired = loop {
+        let mut permit = admitted.and_then(|admitted| admitted.permit.take());
+        loop {
+            // An attempt that has a permit must not wait, so it joins the queue in a second pass.
+            let may_queue = permit.is_none();
             let queue_limit = limit.filter(|_| may_queue);
             let acquired = manager
                 .attempt_observed(self.name, &self.options, self.group, queue_limit, &on_connected)
                 .await;
-            let permit = admitted.as_mut().and_then(|it| it.permit.take());
-            if let (Some(permit), Ok(_)) = (permit, &acquired) {
+            if let (Some(permit), Ok(_)) = (permit.take(), &acquired) {
                 permit.replied();
             }
             if !matches!(acquired, Ok(Acquired::Busy | Acquired::Outvoted { .. })) {
-                break acquired;
+                return self.record(acquired);
             }
-            if may_queue && limit.is_some_and(|limit| limit.gone.is_cancelled()) {
+            if queue_limit.is_some_and(|limit| limit.gone.is_cancelled()) {
                 // A disconnect has ended the wait, which says nothing about the lock.
                 return Ok(None);
             }
@@ -128,23 +170,9 @@ impl<'a> LockRequest<'a> {
             let can_wait =
                 |limit: WaitLimit<'_>| Instant::now() < limit.until && !limit.gone.is_cancelled();
             if may_queue || !limit.is_some_and(can_wait) {
-                break acquired;
+                return self.record(acquired);
             }
-            may_queue = true;
-        };
-        let Some(lease) = self.record(acquired)? else {
-            // A purchase with faults or a mistake must not start over, which would repeat them.
-            self.last_attempt.lock().generation = order.faults.is_empty().then_some(generation);
-            return Ok(None);
-        };
-        Ok(Some(NewLease {
-            is_generation_reused,
-            ..NewLease::new(lease, generation, requested_at)
-        }))
-    }
-
-    fn reused_generation(&self) -> Option<Generation> {
-        self.last_attempt.lock().generation.take()
+        }
     }
 
     /// Counts an attempt, unless it was never sent, and returns its lease.
