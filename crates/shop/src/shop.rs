@@ -293,35 +293,46 @@ impl Shop {
         Ok(stock)
     }
 
-    /// Records the metrics of an order that has ended, and returns its result.
+    /// Reports an order that has ended to all that track orders, and returns its result.
     fn complete(
         &self,
         order: &ExtendedOrder<'_>,
         receipt: Receipt,
         is_contended: bool,
     ) -> (Receipt, Option<bool>) {
-        self.record_metrics(order, &receipt, is_contended);
+        self.notify_if_default_is_missing(&receipt);
+        let is_new_purchase =
+            !receipt.repeated && !receipt.failure.as_ref().is_some_and(Failure::is_rejection);
+        self.record_request(order, &receipt);
+        if is_new_purchase {
+            self.record_purchase(order, &receipt, is_contended);
+            self.stuck_locks.note(order, &receipt);
+        }
         let is_known = order.strategy.has_waiters() && !receipt.repeated;
         (receipt, is_known.then_some(is_contended))
     }
 
-    fn record_metrics(&self, order: &ExtendedOrder<'_>, receipt: &Receipt, is_contended: bool) {
+    /// Wakes the callers of [`Self::until_missed`].
+    fn notify_if_default_is_missing(&self, receipt: &Receipt) {
         if let Some(Failure::Absent(product)) = &receipt.failure
             && *product == Product::default()
         {
             self.default_missing.notify_waiters();
         }
-        let metrics = self.metrics.of(order.strategy);
-        metrics.retries.increment(receipt.retries.into());
+    }
+
+    /// Records the metrics that also count replayed and rejected requests.
+    fn record_request(&self, order: &ExtendedOrder<'_>, receipt: &Receipt) {
+        self.metrics.of(order.strategy).retries.increment(receipt.retries.into());
         if receipt.repeated {
-            return self.metrics.repeated.increment(1);
+            self.metrics.repeated.increment(1);
         }
-        if receipt.failure.as_ref().is_some_and(Failure::is_rejection) {
-            return;
-        }
+    }
+
+    fn record_purchase(&self, order: &ExtendedOrder<'_>, receipt: &Receipt, is_contended: bool) {
+        let metrics = self.metrics.of(order.strategy);
         metrics.purchases[receipt.outcome].increment(1);
         self.metrics.waits[order.strategy].purchases[is_contended].increment(1);
-        self.stuck_locks.note(order, receipt);
         if receipt.outcome == Outcome::Fenced {
             metrics.lock.fencing_rejections.increment(1);
         }
