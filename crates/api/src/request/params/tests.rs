@@ -23,7 +23,8 @@ fn head(query: &str) -> Parts {
 async fn slow_body_times_out() {
     let endless = Body::from_stream(stream::pending::<Result<Vec<u8>, Infallible>>());
     let read = time::timeout(BODY_TIMEOUT * 2, read_bytes(endless)).await;
-    assert!(read.expect("it is not waited for any more").is_err());
+    let error = read.expect("the read ends by itself").unwrap_err();
+    assert!(error.detail.contains("within 10 s"), "{}", error.detail);
 }
 
 /// An invalid body value is reported even if the query overrides it.
