@@ -15,8 +15,7 @@ use super::{
 };
 use crate::clients::{metrics::Replication, status::ServerStatus};
 
-/// The oldest major version that works: before it, a script that has read the time may not write
-/// any more.
+/// The oldest supported major version. In older ones, a script may not write after it calls TIME.
 const VERSION_MIN: u32 = 5;
 
 /// The memory usage above which a Redis with an eviction policy counts as unhealthy.
@@ -24,12 +23,12 @@ const EVICTION_THRESHOLD: f64 = 0.9;
 const EVICTION_RISK: &str = "memory is almost full, and eviction could delete a held lock. Set \
     maxmemory-policy noeviction, or raise maxmemory";
 
-/// What a KeyDB is that takes writes of its own while it replicates those of another server.
+/// The role of a KeyDB replica that also accepts writes.
 const ACTIVE_REPLICA_ROLE: &str = "active-replica";
 const WRITABLE_REPLICA: &str = "this replica accepts writes (active-replica), so it could grant a lock \
     that its primary has already granted. Set `active-replica no`, and connect to the primary";
 
-/// What all databases say of themselves that other regions write to as well (Active-Active).
+/// The INFO fields of an Active-Active database, which accepts writes in several regions.
 const CRDT_FIELDS: [&str; 2] = ["crdt_config_version", "crdt_replid"];
 const ACTIVE_ACTIVE: &str = "this is an Active-Active database, so two regions could grant the \
                              same lock at once. Use a single-region database";
@@ -41,12 +40,12 @@ static WRITE_PROBE: LazyLock<Script> =
 
 pub(super) struct ProbeResult {
     pub(super) status: ServerStatus,
-    /// Whether this is the right server for commands. Those that write nothing may work even if it
-    /// is unfit, and no other server has the data that they ask for.
+    /// Whether to keep using this server. Even if it is unhealthy, reads may work, and no other
+    /// server has its data.
     pub(super) keep_connection: bool,
     /// The eviction policy. `None` if the server rejects writes when full, or does not report it.
     pub(super) policy: Option<String>,
-    /// How many keys the server has evicted since it was started. `None` if it does not say so.
+    /// How many keys the server has evicted since it started. `None` if that is not reported.
     pub(super) evicted: Option<u64>,
     /// How full the server's memory is, from 0 to 1. `None` if there is no known limit.
     pub(super) fullness: Option<f64>,
@@ -106,8 +105,8 @@ fn replication(info: &InfoDict) -> Option<Replication> {
     })
 }
 
-/// Why writes could not be confirmed by so many replicas. `None` if they could, or if the server
-/// does not say how many it has.
+/// Why this many replicas cannot acknowledge a write. `None` if they can, or if the server does not
+/// report its replicas.
 fn replica_shortfall(known: Option<&Replication>, required: u32) -> Option<String> {
     let online = known?.replicas;
     (online < required).then(|| {
@@ -143,7 +142,7 @@ async fn server_info(link: &mut TimedConnection) -> InfoDict {
     }
 }
 
-/// Why a server of this kind can never be used, and what to do. `None` if it can.
+/// Why this kind of server is unsupported, and the fix. `None` if it is supported.
 fn unusable_reason(info: &InfoDict, role: &Role) -> Option<String> {
     let info_field = |field| info.get::<String>(field).unwrap_or_default();
     // Valkey calls the field server_mode, since its version 8.
@@ -188,7 +187,7 @@ fn unusable_reason(info: &InfoDict, role: &Role) -> Option<String> {
 /// Classifies a rejected write, and whether this is still the right server for commands.
 fn refusal(error: &RedisError, role: &Role) -> (ServerStatus, bool) {
     match (role, error.kind()) {
-        // The slot of that key is being moved, or was just now. The node takes writes to others.
+        // The key's slot is migrating, or just has. The node accepts writes to other slots.
         (Role::ClusterEntry(_) | Role::Primary { .. }, ErrorKind::Server(ServerErrorKind::Ask))
         | (Role::Primary { .. }, ErrorKind::Server(ServerErrorKind::Moved)) => {
             return (ServerStatus::Fit, true);
@@ -214,14 +213,13 @@ fn refusal(error: &RedisError, role: &Role) -> (ServerStatus, bool) {
 /// A command that the client will send, and its minimum number of arguments.
 pub type RequiredCommand = (&'static str, usize);
 
-/// Sends these commands in a transaction that Redis discards, because one more command lacks its
-/// argument. The transaction has a connection of its own, because commands of others would end up
-/// in it.
+/// Checks the permissions for these commands, in a transaction that Redis discards because its last
+/// command lacks an argument. It needs a dedicated connection, or other commands would join it.
 ///
-/// Returns what the user may not do, and what to do about it. `None` if the user may do everything.
+/// Returns the missing permission and its fix. `None` if all commands are allowed.
 ///
 /// # Errors
-/// It is not known: the server did not answer, or lets no further connection in.
+/// The server did not reply, or rejected the connection.
 pub(super) async fn check_acl(
     connector: &Connector,
     commands: &[RequiredCommand],
