@@ -216,8 +216,7 @@ bench-overload: install-bench build ## measure sales from 1 to 9,000 connections
 	cargo run --quiet --locked --bin fill docs/overload.md <target/overload.md
 
 overload-matrix: install-backends build ## load every strategy and retry policy with 64 and 3,000 clients. It resumes from target/overload-matrix.jsonl
-	python3 -B benches/overload_matrix.py target/release/locklab --results target/overload-matrix.jsonl >target/overload-matrix.md
-	cargo run --quiet --locked --bin fill docs/overload.md <target/overload-matrix.md
+	python3 -B benches/overload_matrix.py target/release/locklab --results target/overload-matrix.jsonl
 
 bench-locks: install-backends install-bench ## compare the cost of the distributed locks
 	$(BENCH_TOOLS)

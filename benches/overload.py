@@ -185,15 +185,6 @@ def curve_rows(samples: Samples) -> list[list[str]]:
     return rows
 
 
-def ratio_rows(samples: Samples) -> list[list[str]]:
-    rows = [["load", f"sales/s at {FEW}", f"at {MANY:,}", "ratio", "`unavailable`"]]
-    for load in dict.fromkeys(load for load, _ in samples):
-        sales = [median(samples[load, count], "sales_per_second") for count in (FEW, MANY)]
-        unavailable = figure(sum(sample.unavailable for sample in samples[load, MANY]))
-        rows.append([str(load), *sales, median_with_range(ratios(samples, load)), unavailable])
-    return rows
-
-
 def print_table(name: str, rows: list[list[str]], method: str, locklab: str) -> None:
     """Prints a block that `fill` puts into the page."""
     version = subprocess.check_output([locklab, "--version"], text=True).strip()
@@ -220,7 +211,6 @@ def main(locklab: str) -> str | None:
         samples = measure_all(url, CURVE, CONNECTIONS)
     method = f"Medians (min\u2013max) of {ROUNDS} rounds of {SECONDS} s."
     print_table("curve", curve_rows(samples), method, locklab)
-    print_table("ratios", ratio_rows(samples), method, locklab)
     return "\n".join(failures(samples)) or None
 
 

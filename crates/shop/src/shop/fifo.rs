@@ -1,4 +1,13 @@
 //! The in-process FIFO queue of waiters (`retry=fifo`), and lease hand-over from one to the next.
+//!
+//! A lease is released instead of handed over if:
+//!
+//! - it has less than `ttl / 2` left after the next waiter's work. A renewed lease needs `ttl / 2`
+//!   now, and must be under 10 TTLs old after that work;
+//! - it was lost or revoked, or has reached [`HAND_OVERS_MAX`];
+//! - its purchase ended with neither `sold` nor `sold_out`, replayed an idempotency key, or is a
+//!   cart whose locks share a database session;
+//! - that purchase or the next one has a fault, a mistake or extensions.
 
 use std::ops::{Deref, DerefMut};
 
