@@ -75,7 +75,11 @@ async fn demo_script_runs_as_written() {
         &["lock=none</code>: 50 sold, 49 oversold", "As intended"],
         &["retry=none</code>: 1 sold, 0 oversold", "No problems"],
         &["Critical: <code>lock=safe</code> oversold", " expired"],
-        &["lock=fenced</code>: 1 sold, 0 oversold", "lock=watchdog</code>: 1 sold, 0 oversold"],
+        &[
+            "lock=fenced</code> <code>retry=",
+            "lock=watchdog</code> <code>retry=",
+            ": 1 sold, 0 oversold",
+        ],
     ];
     assert_eq!(commands.len(), expected.len());
     for (command, texts) in commands.into_iter().zip(expected) {

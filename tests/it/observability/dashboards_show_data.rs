@@ -180,6 +180,12 @@ async fn the_k6_demo_fills_the_overview() {
             assert_eq!(run.text.matches(words).count(), 6, "{words}: {}", run.text);
         }
     }
+    let phases = ["retry=none", "retry=fixed", "retry=jitter", "retry=notify", "× the TTL"];
+    until("/live names the phases", async || {
+        let live = lab.server.get("/live").await.text;
+        phases.iter().all(|phase| live.contains(phase))
+    })
+    .await;
     let queries: Vec<Query> = Dashboard::all().iter().flat_map(Dashboard::queries).collect();
     for panel in [
         "Oversold",

@@ -131,7 +131,7 @@ fn events(series_store: &TimeSeriesStore) -> Markup {
         figure.panel.events {
             figcaption {
                 "Events "
-                small { "Newest first. In the charts, each number marks where that run began" }
+                small { "The charts mark where each run began. This list says when it ended" }
             }
             div tabindex="0" role="group" aria-label="Events" { (event_list::render(series_store)) }
         }

@@ -91,6 +91,9 @@ impl Run {
         if counts.retries > 0.0 {
             text += &format!(", {} retries per purchase", short(counts.retries / counts.all()));
         }
+        if let Some(ratio) = counts.age.mean().filter(|ratio| *ratio > 1.0) {
+            text += &format!("; the mean hold was {ratio:.1}× the TTL");
+        }
         text.extend(mistake_facts(counts).map(|fact| format!("; {fact}")));
         text
     }
