@@ -14,6 +14,7 @@ mod embed;
 mod environment;
 mod failover;
 mod flag_names;
+mod inherited_flags;
 mod latency;
 mod leader;
 mod lock_flag;
@@ -184,7 +185,7 @@ impl Cli {
         let command =
             command.mut_subcommands(flag_names::augment).mut_subcommands(CompareOptions::augment);
         let command = command_groups::with_grouped_help(command);
-        man_pages::with_inherited_flags(command.mut_args(|flag| flag.global(true)))
+        inherited_flags::with_inherited_flags(command.mut_args(|flag| flag.global(true)))
     }
 }
 
