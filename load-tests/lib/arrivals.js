@@ -47,7 +47,7 @@ export function makeShop({ rate, products = 100, overheadS = 0.2 }) {
   const loadOf = ({ metrics, state }, loadS) => {
     const loadMs = Math.min(1000 * loadS, state.testRunDurationMs);
     const utilization = Math.min(1, statistic(metrics, 'hold_sum', {}, 'count') / count / loadMs);
-    return { rate, vus: schedule.vus, workS, isRandom: IS_POISSON, utilization };
+    return { rate, products: count, vus: schedule.vus, workS, isRandom: IS_POISSON, utilization };
   };
   return {
     count,

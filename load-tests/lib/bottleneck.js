@@ -21,6 +21,8 @@ const LAG_SHARE_MIN = 0.5;
 const TURNED_AWAY_MIN = 0.1;
 /** A lock that is held for this share of the time would serve hardly more clients if nothing else held them up. */
 const SATURATED = 0.75;
+/** A lock is often free if this share of the retries finds it so. */
+const IDLE_SHARE_MIN = 0.1;
 
 /**
  * @typedef {object} Bottleneck
@@ -30,6 +32,7 @@ const SATURATED = 0.75;
  *
  * @typedef {object} OpenLoad
  * @property {number} rate
+ * @property {number} products
  * @property {number} vus
  * @property {number} workS
  * @property {boolean} isRandom
@@ -137,6 +140,15 @@ export function waitAdvice(metrics, policy) {
 }
 
 /**
+ * @param {object} metrics
+ * @param {OpenLoad} load
+ * @returns {number} Purchases per second. A ramp may have ended before its planned peak.
+ */
+function peakRate(metrics, load) {
+  return statistic(metrics, 'arrival_rate', {}, 'max') ?? load.rate;
+}
+
+/**
  * What lets k6 send the clients that it dropped while others waited. A longer wait would drop more of them.
  * @param {object} metrics
  * @param {OpenLoad} [load]
@@ -146,8 +158,9 @@ function vusAdvice(metrics, load) {
   const [sent, dropped] = ['iterations', 'dropped_iterations'].map((name) => statistic(metrics, name, {}, 'count'));
   if (!load || dropped === 0 || flagLoad()) return null;
   const waitS = Math.max(...allSettings().map(({ wait_ms: waitMs }) => waitMs / 1000));
-  const needed = Math.min(VUS_MAX, Math.ceil(load.rate * (waitS + load.workS)));
-  const fix = needed > load.vus ? `raise VUS to at most ${needed}` : 'raise VUS';
+  // Little's law for clients that all wait until they give up, and a margin for round trips and bursts.
+  const needed = Math.min(VUS_MAX, Math.ceil(1.2 * peakRate(metrics, load) * (waitS + load.workS)));
+  const fix = needed > load.vus ? `raise VUS to ${needed}` : 'raise VUS';
   return `k6 sent only ${percent(sent / (sent + dropped))} of the load, because waiting clients kept its VUs busy. ` +
     `To send more, ${fix}.`;
 }
@@ -163,13 +176,13 @@ function idleShare(metrics, load) {
   const { decided, contention, retries } = factsOf(metrics);
   const polls = allSettings().every(({ retry }) => !['none', 'notify', 'fifo'].includes(retry));
   if (!load || !polls || !retries) return null;
-  const holds = decided - count('contended_busy');
+  const holdMs = count('hold_sum') / (decided - count('contended_busy'));
   const share = (contention * decided - count('contended_busy')) / retries;
   // Clients in a closed loop have no demand of their own.
-  const wanted = flagLoad() ? holds : decided * (1 + count('dropped_iterations') / count('iterations'));
+  const demand = flagLoad() ? 0 : peakRate(metrics, load) * holdMs / 1000 / load.products;
   // A delay below the hold time leaves gaps that are mostly round trips.
-  const isSlow = count('contended_wait_sum') / retries > count('hold_sum') / holds;
-  return isSlow && share >= 1 - SATURATED && load.utilization * wanted / holds < 1 ? share : null;
+  const isSlow = count('contended_wait_sum') / retries > holdMs;
+  return isSlow && share >= IDLE_SHARE_MIN && demand < 1 ? share : null;
 }
 
 /**
@@ -220,7 +233,7 @@ function generatorEvidence(metrics, load) {
   const [fastestMs, meanMs] = ['min', 'avg'].map((which) => statistic(metrics, 'purchase_latency', {}, which));
   // A purchase that is turned away does no work.
   const latencyMs = Math.min(meanMs, Math.max(fastestMs, 1000 * load.workS));
-  const rate = statistic(metrics, 'arrival_rate', {}, 'max') ?? load.rate;
+  const rate = peakRate(metrics, load);
   const mean = rate * latencyMs / 1000;
   const needed = Math.ceil(load.isRandom ? mean + 3 * Math.sqrt(mean) : mean);
   if (needed < 0.9 * load.vus) return [];

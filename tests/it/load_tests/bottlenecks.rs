@@ -85,7 +85,7 @@ async fn lock_that_retries_often_find_free_is_not_blamed() {
         let load = ["--vus=1", "--iterations=2", "PRODUCTS=1", policy];
         k6(&stub.url, "high-load-test.js", &load).await.report["bottleneck"].clone()
     };
-    let found = tokio::join!(run("RETRY=fixed", 3), run("RETRY=fixed", 9), run("RETRY=notify", 3));
+    let found = tokio::join!(run("RETRY=fixed", 3), run("RETRY=fixed", 12), run("RETRY=notify", 3));
     assert_eq!(found, (json!("retry_delay"), json!("lock"), json!("lock")));
 }
 
