@@ -60,6 +60,8 @@ struct Node {
     as_second: SerialReply,
     /// Compared with its operation running first. A difference suggests that it saw a write.
     as_first: SerialReply,
+    /// Whether its whole reply is that of its operation running first, and not second.
+    has_old_reply: bool,
     /// When its write became visible, if it lasts.
     visible_at: Option<Time>,
 }
@@ -70,9 +72,16 @@ impl Node {
         // Deleting a key that is missing still invalidates it.
         let invalidates = step.statement.may_delete_key() && !step.statement.is_script();
         let writes = step.has_effect() || invalidates;
+        let [first, second] = [step.role(), step.role().other()]
+            .map(|role| serial_reply(timeline, index, baseline, role));
+        let as_second = compare_reply(step, second, false);
+        let as_first = compare_reply(step, first, true);
+        let has_old_start = as_second == SerialReply::Different && as_first == SerialReply::Same;
+        let has_old_rows = first == Some(&step.reply) && second.is_some() && second != first;
         Self {
-            as_second: compare_reply(timeline, index, baseline, step.role().other()),
-            as_first: compare_reply(timeline, index, baseline, step.role()),
+            as_second,
+            as_first,
+            has_old_reply: has_old_start || has_old_rows,
             visible_at: writes.then(|| timeline.visible_at(index)).flatten(),
         }
     }
@@ -166,7 +175,7 @@ impl<'a> Graph<'a> {
     /// ```
     fn is_snapshot_read(&self, read: StepIndex, write: StepIndex, overlap: Overlap) -> bool {
         let timeline = self.timeline;
-        let Node { as_second, as_first, .. } = self.nodes[&read];
+        let Node { as_second, has_old_reply, .. } = self.nodes[&read];
         let reader = &timeline[read];
         let is_insert = timeline[write].statement.is_insert();
 
@@ -182,8 +191,7 @@ impl<'a> Graph<'a> {
         let lacks_row = seeks_new_row && has_found_nothing;
         // The other kind: the read gets the reply that it gets when it runs first. The replies are
         // the evidence here, so a filter that Locklab cannot evaluate is assumed to cover the row.
-        let has_old_reply = as_second == SerialReply::Different && as_first == SerialReply::Same;
-        let may_cover_row = overlap == Overlap::Certain || has_other_filter;
+        let may_cover_row = overlap >= Overlap::Possible || has_other_filter;
         let has_old_value = reader.is_read() && has_old_reply && may_cover_row;
 
         // Either kind also needs a cause: a wait, or an older snapshot. A locking read sees the
@@ -356,26 +364,30 @@ fn is_queue_bookkeeping(step: &Step, run: &Run, baseline: &Baseline<'_>) -> bool
     step.statement.kind == Kind::Redis && (step.is_poll || moves_job)
 }
 
-/// Compares a step's reply with the one in the serial run that starts with `first`.
-fn compare_reply(
+/// The reply to a step in the serial run that starts with `first`.
+fn serial_reply<'a>(
     timeline: &Timeline<'_>,
     index: StepIndex,
-    baseline: &Baseline<'_>,
+    baseline: &'a Baseline<'_>,
     first: Role,
-) -> SerialReply {
+) -> Option<&'a Reply> {
     let step = &timeline[index];
     let label = step.statement.label();
     if !step.slot.is_operation() {
-        return SerialReply::Unknown;
+        return None;
     }
     let same = baseline
         .starting_with(first)
         .steps_of(step.role())
         .filter(|other| other.statement.label() == label)
         .nth(timeline.occurrence(index));
-    let Some(same) = same else { return SerialReply::Unknown };
+    same.map(|it| &it.reply)
+}
 
-    if same.reply != step.reply {
+/// Compares a step's reply with the one in a serial run. `is_first`: its operation starts that run.
+fn compare_reply(step: &Step, serial: Option<&Reply>, is_first: bool) -> SerialReply {
+    let Some(serial) = serial else { return SerialReply::Unknown };
+    if !serial.begins_like(&step.reply) {
         return SerialReply::Different;
     }
     // The rest of a long value, or of many rows, may differ unseen.
@@ -387,5 +399,5 @@ fn compare_reply(
     };
     // `Same` in `Node::as_second` removes an edge, so it needs the whole reply. In
     // `Node::as_first`, it only supports other evidence, so the recorded part is enough.
-    if is_whole || first == step.role() { SerialReply::Same } else { SerialReply::Unknown }
+    if is_whole || is_first { SerialReply::Same } else { SerialReply::Unknown }
 }

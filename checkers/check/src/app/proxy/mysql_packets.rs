@@ -3,7 +3,7 @@
 use std::{collections::HashMap, mem};
 
 use super::socket::PREPARED_MAX;
-use crate::app::model::statement::reply::{Conflict, Reply, literal};
+use crate::app::model::statement::reply::{Conflict, Reply, RowsDigest, literal};
 
 /// The length and the sequence number.
 pub(super) const HEADER: usize = 4;
@@ -295,6 +295,7 @@ pub(crate) struct Responses {
     columns: Vec<String>,
     types: Vec<ColumnType>,
     first_row: Option<Vec<String>>,
+    later_rows: RowsDigest,
     rows: usize,
 }
 
@@ -312,6 +313,7 @@ impl Responses {
             columns: Vec::new(),
             types: Vec::new(),
             first_row: None,
+            later_rows: RowsDigest::default(),
             rows: 0,
         }
     }
@@ -360,6 +362,7 @@ impl Responses {
                 self.types.clear();
                 self.first_row = None;
                 self.rows = 0;
+                self.later_rows = RowsDigest::default();
                 Expected::Columns
             }
             Expected::Columns if is_eof && payload.get(3)? & HAS_CURSOR != 0 => {
@@ -380,6 +383,7 @@ impl Responses {
                     columns: mem::take(&mut self.columns),
                     first: self.first_row.take().unwrap_or_default(),
                     count: self.rows,
+                    later: mem::take(&mut self.later_rows),
                 };
                 self.end_result(payload, 3)?
             }
@@ -387,6 +391,8 @@ impl Responses {
                 self.rows += 1;
                 if self.first_row.is_none() {
                     self.first_row = Some(self.row(payload).unwrap_or_default());
+                } else {
+                    self.later_rows.add(payload);
                 }
                 Expected::Rows
             }

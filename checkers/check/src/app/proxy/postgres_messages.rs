@@ -7,7 +7,7 @@ use std::{
 
 use super::socket::PREPARED_MAX;
 use crate::app::{
-    model::statement::reply::{Conflict, Reply},
+    model::statement::reply::{Conflict, Reply, RowsDigest},
     proxy::postgres_values,
 };
 
@@ -270,6 +270,7 @@ pub(crate) struct Responses {
     columns: Vec<String>,
     binary_types: Vec<Option<i32>>,
     first_row: Option<Vec<String>>,
+    later_rows: RowsDigest,
     rows: usize,
 }
 
@@ -280,6 +281,9 @@ impl Responses {
             Some(b'T') => (self.columns, self.binary_types) = fields.columns().unwrap_or_default(),
             Some(b'D') => {
                 self.rows += 1;
+                if self.rows > 1 {
+                    self.later_rows.add(message);
+                }
                 self.first_row =
                     self.first_row.take().or_else(|| fields.values(&self.binary_types));
             }
@@ -296,6 +300,7 @@ impl Responses {
                             columns: mem::take(&mut self.columns),
                             first: self.first_row.take().unwrap_or_default(),
                             count: self.rows,
+                            later: self.later_rows,
                         };
                     }
                     _ => {}
@@ -304,6 +309,7 @@ impl Responses {
                 self.binary_types.clear();
                 self.first_row = None;
                 self.rows = 0;
+                self.later_rows = RowsDigest::default();
             }
             Some(b'E') => {
                 let all: Vec<String> = std::iter::from_fn(|| fields.string()).collect();

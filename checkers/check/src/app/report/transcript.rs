@@ -187,7 +187,7 @@ impl<'a> Transcript<'a> {
             {
                 step.reply.summary(|it| it.chars().all(|it| it.is_alphanumeric() || it == '_'))
             }
-            Reply::Rows { columns, first, count } => {
+            Reply::Rows { columns, first, count, later } => {
                 let deciding = self.deciding(step, columns);
                 let name = |column: &String| {
                     deciding.iter().find(|(own, _)| own == column).map_or("", |it| it.1).to_owned()
@@ -196,6 +196,7 @@ impl<'a> Transcript<'a> {
                     columns: columns.iter().map(name).collect(),
                     first: first.clone(),
                     count: *count,
+                    later: *later,
                 };
                 renamed.summary(|name| !name.is_empty())
             }

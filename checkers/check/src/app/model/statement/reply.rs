@@ -1,5 +1,7 @@
 //! A server's answer to a step.
 
+use std::hash::{DefaultHasher, Hash, Hasher};
+
 use serde::{Deserialize, Serialize};
 
 use crate::{app::model::statement::sql_tokenizer::VALUE_MAX, engine::text::shorten};
@@ -19,6 +21,22 @@ pub(crate) enum Conflict {
     LockTimeout,
 }
 
+/// A hash of the rows after the first, whose values are not kept. Their order does not matter.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct RowsDigest(u32);
+
+impl RowsDigest {
+    pub(crate) fn add(&mut self, row: &[u8]) {
+        let mut hasher = DefaultHasher::new();
+        row.hash(&mut hasher);
+        self.0 = self.0.wrapping_add(hasher.finish() as u32);
+    }
+
+    fn is_empty(&self) -> bool {
+        self.0 == 0
+    }
+}
+
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Reply {
     /// There is nothing to say.
@@ -29,6 +47,8 @@ pub(crate) enum Reply {
         columns: Vec<String>,
         first: Vec<String>,
         count: usize,
+        #[serde(default, skip_serializing_if = "RowsDigest::is_empty")]
+        later: RowsDigest,
     },
     Written {
         matched: u64,
@@ -54,6 +74,17 @@ impl Reply {
 
     pub(crate) fn first_row(&self) -> &[String] {
         if let Self::Rows { first, .. } = self { first } else { &[] }
+    }
+
+    /// Whether two replies are equal, apart from the values of the rows after the first.
+    pub(crate) fn begins_like(&self, other: &Self) -> bool {
+        match (self, other) {
+            (
+                Self::Rows { columns, first, count, .. },
+                Self::Rows { columns: names, first: row, count: rows, .. },
+            ) => (columns, first, count) == (names, row, rows),
+            _ => self == other,
+        }
     }
 
     pub(crate) fn is_error(&self) -> bool {
@@ -104,7 +135,7 @@ impl Reply {
         match self {
             Self::Done => String::new(),
             Self::Rows { count: 0, .. } => "no rows".to_owned(),
-            Self::Rows { columns, first, count } => {
+            Self::Rows { columns, first, count, .. } => {
                 let named = columns.iter().zip(first).filter(|(name, _)| is_deciding(name));
                 let named: Vec<String> = named.map(|(name, it)| format!("{name}={it}")).collect();
                 let row = match named.len() {
