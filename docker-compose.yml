@@ -615,7 +615,8 @@ services:
       prometheus: *healthy
     volumes:
       - ./load-tests:/load-tests:ro,z
-    mem_limit: 1g
+    # A VU takes about 2 MiB, and breakpoint-test.js starts up to 1,500.
+    mem_limit: 4g
     # Each VU's connection takes a file descriptor.
     ulimits:
       nofile: 16384

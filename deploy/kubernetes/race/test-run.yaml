@@ -43,7 +43,8 @@ spec:
         cpu: 500m
         memory: 256Mi
       limits:
-        memory: 1Gi
+        # A VU takes about 2 MiB, and breakpoint-test.js starts up to 1,500.
+        memory: 4Gi
     securityContext: &pod
       runAsNonRoot: true
       runAsUser: 12345
