@@ -8,7 +8,10 @@ mod ttl_edge;
 use tokio::time::Duration;
 
 use self::{killed_holder::kill, ttl_edge::run_ttl_edge};
-use super::{RunContext, ScenarioError, harness::final_state::describe_outcome};
+use super::{
+    RunContext, ScenarioError,
+    harness::{final_state::describe_outcome, untested::Tested},
+};
 use locklab_cli::CrashArgs;
 use locklab_locks::{duration, step::Step};
 use locklab_report::{Part, Report, RunEntry};
@@ -54,8 +57,12 @@ pub async fn run(context: &RunContext, args: &CrashArgs) -> Result<Report, Scena
     let CrashArgs { ttl, work, ttl_edge, .. } = *args;
     let locks = context.config.strategies(&args.lock);
     let settings = ("crash", RECORDS, Some(args.run.seed));
-    context
+    let tested = Tested::default();
+    let mut report = context
         .run_per_strategy(settings, &locks, async |harness, lock, progress| {
+            let is_local =
+                matches!(lock.row().expected, Expected::Oversells | Expected::ExactOnOneServer);
+            tested.note(lock, ttl_edge || !is_local);
             let name = lock.row().name;
             let what = if ttl_edge { "Slowing down" } else { "Killing" };
             progress.set_message(format!("{what} a buyer that uses `{name}`"));
@@ -92,7 +99,9 @@ pub async fn run(context: &RunContext, args: &CrashArgs) -> Result<Report, Scena
             }
             (part, runs)
         })
-        .await
+        .await?;
+    tested.disclose(&mut report, "the killed buyer never writes");
+    Ok(report)
 }
 
 fn outcome(entry: &RunEntry) -> &'static str {

@@ -16,6 +16,7 @@ pub(crate) mod settings;
 pub(crate) mod stall;
 pub(crate) mod teardown;
 pub(crate) mod two_buyers;
+pub(crate) mod untested;
 pub(crate) mod web_races;
 
 use std::sync::Arc;

@@ -27,7 +27,7 @@ pub use self::{
     error::{ScenarioError, system_hint},
     harness::{
         progress::{Doing, ProgressHandle},
-        web_races::carry_out,
+        web_races::{RACE_STOPPED, carry_out},
     },
 };
 // The scenarios import these from here.

@@ -17,6 +17,7 @@ use super::{
         expected_result::{Guarantee, judge, run_until_conclusive},
         output,
         race::{self, Race},
+        untested::{NO_OVERLAP, Tested},
     },
 };
 use locklab_cli::{Expect, OversellArgs};
@@ -57,8 +58,9 @@ pub async fn run(context: &RunContext, args: &OversellArgs) -> Result<Report, Sc
     }
     let settings = ("oversell", args.concurrency, Some(args.run.seed));
     let contention = Contention::default();
+    let tested = Tested::default();
     let show = async |harness: &Harness, lock, progress: &Progress| {
-        sell(harness, args, lock, progress, &contention).await
+        sell(harness, args, lock, progress, &contention, &tested).await
     };
     let mut report = context.run_per_strategy(settings, &locks, show).await?;
     if let Some(path) = &args.output {
@@ -78,6 +80,7 @@ pub async fn run(context: &RunContext, args: &OversellArgs) -> Result<Report, Sc
              purpose, add --expect={expect}."
         ));
     }
+    tested.disclose(&mut report, NO_OVERLAP);
     report.parts.push(comparison(&report.runs.0, &contention.into_inner(), locks.len()));
     Ok(report)
 }
@@ -100,6 +103,7 @@ async fn sell(
     lock: StrategyKey,
     progress: &Progress,
     contention: &Contention,
+    tested: &Tested,
 ) -> (Part, Vec<Run>) {
     let OversellArgs { stock: units, concurrency: buyers, processes, delay: work, ttl, .. } = *args;
     let retry = RetryOptions { policy: args.retry, ..RetryOptions::default() };
@@ -144,7 +148,7 @@ async fn sell(
         let mut drawn = None;
         let mut contended = 0;
         let raced = run_until_conclusive(&race, guarantee, async |races| {
-            let (purchases, final_state) = race.run_with(harness, seed, faults.as_slice()).await?;
+            let (purchases, final_state) = race.run(harness, seed, faults.as_slice()).await?;
             let entries = purchases.entries;
             contended = purchases.contended;
             (names, drawn) = name_buyers(&entries, &final_state);
@@ -167,6 +171,7 @@ async fn sell(
         }
         let has_waiters = lock.has_waiters() && !args.skip_row_lock;
         contention.borrow_mut().push(has_waiters.then(|| contended as f64 / f64::from(buyers)));
+        tested.note_race(&race, &entries, contended);
         let run = final_state.run(entries);
         runs.push(Run { run: number, races, processes, retry: args.retry.name(), ..run });
     }

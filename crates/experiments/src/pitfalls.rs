@@ -6,7 +6,7 @@ mod missing_ttl;
 
 use tokio::time::Duration;
 
-use super::{Harness, RunContext, ScenarioError};
+use super::{Harness, RunContext, ScenarioError, harness::untested::Tested};
 use locklab_cli::{Pitfall, PitfallsArgs, each_once};
 use locklab_locks::lock::holders::Holder;
 use locklab_report::{
@@ -29,11 +29,13 @@ struct Trial<'a> {
     ttl: Duration,
     product: &'a Product,
     number: u32,
+    tested: &'a Tested,
 }
 
 pub async fn run(context: &RunContext, args: &PitfallsArgs) -> Result<Report, ScenarioError> {
     let seed = Some(args.run.seed);
     let mut all = Report { seed, ..Report::new(PitfallsArgs::NAME) };
+    let tested = Tested::default();
     for pitfall in each_once(&args.parts) {
         let locks = context.config.strategies(&args.lock);
         let settings = (PitfallsArgs::NAME, RECORDS, seed);
@@ -41,7 +43,7 @@ pub async fn run(context: &RunContext, args: &PitfallsArgs) -> Result<Report, Sc
             .run_per_strategy(settings, &locks, async |harness, lock, progress| {
                 let pitfall_name = locklab_cli::name(&pitfall);
                 progress.set_message(format!("Running {pitfall_name} with `{}`", lock.row().name));
-                run_part(harness, args, pitfall, lock).await
+                run_part(harness, args, pitfall, lock, &tested).await
             })
             .await?;
         // A pitfall that was skipped after a signal has no server versions.
@@ -51,6 +53,7 @@ pub async fn run(context: &RunContext, args: &PitfallsArgs) -> Result<Report, Sc
         all.parts.extend(report.parts);
         all.runs.0.extend(report.runs.0);
     }
+    tested.disclose(&mut all, "no buyer found the lock held");
     Ok(all)
 }
 
@@ -59,6 +62,7 @@ async fn run_part(
     args: &PitfallsArgs,
     pitfall: Pitfall,
     lock: StrategyKey,
+    tested: &Tested,
 ) -> (Part, Vec<Run>) {
     let ttl = args.ttl;
     let (fault, units) = match pitfall {
@@ -77,7 +81,9 @@ async fn run_part(
         let product = harness.create_product(PitfallsArgs::NAME, lock, units);
         let product = harness.until_stopped(product).await;
         let Some(product) = product.and_then(|it| part.known(it)) else { break };
-        let trial = Trial { harness, lock, ttl, product: &product, number };
+        let trial = Trial { harness, lock, ttl, product: &product, number, tested };
+        // Its checks fail unless a buyer is blocked.
+        tested.note(lock, pitfall == Pitfall::LateRelease);
         let run = harness.until_stopped(async {
             match pitfall {
                 Pitfall::MissingTtl => missing_ttl::run(trial, &mut part).await.map(|()| None),

@@ -9,6 +9,7 @@ use super::{
         expected_result::{Guarantee, judge, most_demanding_policy},
         race::{self, Race},
         settings::Settings,
+        untested::{NO_OVERLAP, Tested},
     },
 };
 use locklab_cli::{Config, RetryArgs};
@@ -44,6 +45,7 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioEr
     ));
     let raced = race(args, lock, most_demanding_policy(args.policies(), args.processes));
     let guarantee = Guarantee::listed(&raced);
+    let tested = Tested::default();
     if harness.allows_ttl(lock, ttl, &mut part, guarantee.claim()) {
         let rounds = u64::from(args.run.runs) * args.policies().count() as u64;
         let bar = Progress::bar(rounds, "Comparing retry policies");
@@ -54,10 +56,13 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioEr
                 bar.set_message(format!("Measuring retry={}, run {number}", policy.name()));
                 let seed = seed.wrapping_add(u64::from(number) - 1);
                 let race = race(args, lock, policy);
-                let result = harness.until_stopped(settings.record(race.run(&harness, seed))).await;
+                let result = settings.record(race.run(&harness, seed, &[]));
+                let result = harness.until_stopped(result).await;
                 let Some(result) = result else { break };
                 bar.tick();
-                let Some((entries, final_state)) = part.known(result) else { continue };
+                let Some((purchases, final_state)) = part.known(result) else { continue };
+                let entries = purchases.entries;
+                tested.note_race(&race, &entries, purchases.contended);
                 final_state.show(&mut part, json!({ "retry": policy.name() }));
                 let retry = policy.name();
                 let processes = args.processes;
@@ -74,6 +79,7 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioEr
     }
     harness.close().await;
     report.parts.push(part);
+    tested.disclose(&mut report, NO_OVERLAP);
     Ok(report)
 }
 

@@ -55,12 +55,15 @@ async fn run_race(
         |command| locklab_experiments::carry_out(&lab.inner, config, command, &race.watched, stop);
     let mut joined = carry_out(&race.commands[0]).await?;
     for command in &race.commands[1..] {
-        // Only a race that was stopped has an answer.
-        if joined.answer.is_some() {
+        if joined
+            .answer
+            .as_ref()
+            .is_some_and(|it| it.starts_with(locklab_experiments::RACE_STOPPED))
+        {
             break;
         }
         let report = carry_out(command).await?;
-        joined.answer = report.answer;
+        joined.answer = report.answer.or(joined.answer);
         joined.parts.extend(report.parts);
         joined.runs.0.extend(report.runs.0);
     }

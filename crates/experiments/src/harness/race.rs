@@ -23,7 +23,7 @@ use locklab_locks::{
     mistake::Mistake,
     wait::{RetryOptions, RetryPolicy},
 };
-use locklab_report::{RunEntry, counted};
+use locklab_report::counted;
 use locklab_shop::{order::Order, product::Product, strategy_key::StrategyKey};
 
 /// The maximum number of races to get a conclusive one.
@@ -79,19 +79,9 @@ impl Race {
         Order { delay, ttl, patience: retry, ..Order::of(self.lock.stand_in(), product.clone()) }
     }
 
-    /// Runs the race once. Returns all purchases and the final state. The order of the buyers and
-    /// their random delays depend on `seed`.
+    /// Runs the race once, with these faults in every purchase. Returns all purchases and the final
+    /// state. The order of the buyers and their random delays depend on `seed`.
     pub async fn run(
-        &self,
-        harness: &Harness,
-        seed: u64,
-    ) -> Result<(Vec<RunEntry>, FinalState), ScenarioError> {
-        let (purchases, final_state) = self.run_with(harness, seed, &[]).await?;
-        Ok((purchases.entries, final_state))
-    }
-
-    /// Like [`Self::run`], with these faults in every purchase.
-    pub async fn run_with(
         &self,
         harness: &Harness,
         seed: u64,

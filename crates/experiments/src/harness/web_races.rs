@@ -19,6 +19,9 @@ const RACE_TIMEOUT: Duration = Duration::from_secs(60);
 /// How long a stopped race may take to write its report.
 const REPORT_TIMEOUT: Duration = Duration::from_secs(2);
 
+/// How the answer of a race begins if its results are partial.
+pub const RACE_STOPPED: &str = "The race was stopped";
+
 /// Runs a command line's scenario in an open lab. If it takes too long, it is stopped, and the
 /// report shows what was found until then.
 ///
@@ -60,10 +63,8 @@ pub fn carry_out<'a>(
             }
         };
         if stop.is_cancelled() {
-            report.answer = Some(format!(
-                "The race was stopped because {}. The results are partial.",
-                reason()
-            ));
+            report.answer =
+                Some(format!("{RACE_STOPPED} because {}. The results are partial.", reason()));
         }
         Ok(report)
     })

@@ -26,7 +26,7 @@ const NEXT: &str = "next buyer";
 const TTLS_AWAITED: u32 = 3;
 
 pub(super) async fn run(trial: Trial<'_>, part: &mut Part) -> Result<(), ScenarioError> {
-    let Trial { harness, lock, ttl, product, number } = trial;
+    let Trial { harness, lock, ttl, product, number, tested } = trial;
     let order = || Order::of(lock.stand_in(), product.clone());
     let step = holder_process::first_supported_step(lock, &[Step::BetweenSetnxAndExpire])
         .unwrap_or(Step::AfterAcquire);
@@ -51,6 +51,7 @@ pub(super) async fn run(trial: Trial<'_>, part: &mut Part) -> Result<(), Scenari
         if expires_ns.is_none() && trial.expects_bug() { ttl * TTLS_AWAITED } else { ttl + SLACK };
     let next = Order { patience: holder_process::fixed_retry(RETRY_DELAY, wait), ..order() };
     let next = holder_process::buy(harness, Plan::new(1, lock, next)).await?;
+    tested.note(lock, next.retries > 0);
     let is_stuck = trial.holder().await?.is_some_and(|holder| holder.ends == Expiry::Never);
     let final_state = FinalState::of(&harness.lab, product, lock).await?;
 
