@@ -8,7 +8,7 @@ import { Counter, Trend } from 'k6/metrics';
 import {
   crash, makeOrder, purchase, readAudit, readLedgers, reset,
 } from './lib/client.js';
-import { milliseconds, text, wholeNumber } from './lib/config.js';
+import { milliseconds, wholeNumber, word } from './lib/config.js';
 import { guarded } from './lib/errors.js';
 import { factsOf, statistic } from './lib/facts.js';
 import { registerOptions } from './lib/load-flags.js';
@@ -22,8 +22,8 @@ import { summaryOfOne } from './lib/summary.js';
 import { counted, ms } from './lib/text.js';
 import { salesUnderLoadOf } from './lib/verdicts.js';
 
-const LOCK = text('LOCK', 'safe');
-const STEP = text('STEP', 'after-acquire');
+const LOCK = word('LOCK', 'safe');
+const STEP = word('STEP', 'after-acquire');
 const TTL_MS = milliseconds('TTL', '2s');
 // What an expired lock may take to be noticed: a poll, a purchase, and a machine that is busy.
 const SLACK_MS = milliseconds('SLACK', '1s');

@@ -6,7 +6,7 @@ import { check } from 'k6';
 import { Counter } from 'k6/metrics';
 
 import { makeOrder, purchase, readLedgers, reset } from './lib/client.js';
-import { milliseconds, oneOf, text, wholeNumber } from './lib/config.js';
+import { milliseconds, oneOf, wholeNumber, word } from './lib/config.js';
 import { guarded } from './lib/errors.js';
 import { factsOf, statistic } from './lib/facts.js';
 import { registerOptions } from './lib/load-flags.js';
@@ -20,7 +20,7 @@ import { requireStrategy } from './lib/strategies.js';
 import { summaryOfOne } from './lib/summary.js';
 import { counted } from './lib/text.js';
 
-const LOCK = text('LOCK', 'safe');
+const LOCK = word('LOCK', 'safe');
 const ORDER = oneOf('ORDER', ['sorted', 'given'], 'sorted');
 const PAIRS = wholeNumber('PAIRS', 5, 1, 500);
 const TTL_MS = milliseconds('TTL', '4s');

@@ -9,7 +9,7 @@ import exec from 'k6/execution';
 import { Counter } from 'k6/metrics';
 
 import { isKept, isProductLost, makeOrder, purchase, readLedgers, reset } from './lib/client.js';
-import { seconds, text, wholeNumber } from './lib/config.js';
+import { seconds, wholeNumber, word } from './lib/config.js';
 import { guarded } from './lib/errors.js';
 import { factsOf, statistic } from './lib/facts.js';
 import { registerOptions } from './lib/load-flags.js';
@@ -24,13 +24,13 @@ import { summaryOfOne } from './lib/summary.js';
 import { counted } from './lib/text.js';
 import { NO_RECOVERY, salesUnderLoadOf } from './lib/verdicts.js';
 
-const LOCK = text('LOCK', 'safe');
+const LOCK = word('LOCK', 'safe');
 const VUS = wholeNumber('VUS', 5, 1, 10000);
 const DURATION_S = seconds('DURATION', '30s');
 // The server has to remember each purchase for so long, which takes memory.
 if (DURATION_S > 600) throw new Error(`DURATION must be at most 10m, not ${DURATION_S} s`);
 const STOCK = wholeNumber('STOCK', 1e6, 1, 1e9);
-const ORDER = makeOrder({ lock_strategy: LOCK, ...readParameters({ retry: 'notify' }) });
+const ORDER = makeOrder({ lock_strategy: LOCK, ...readParameters({ retry: 'notify' }, { locks: [LOCK] }) });
 /** How long a buyer waits who was told that nothing can be sold, or said, now. */
 const AGAIN_S = 0.1;
 

@@ -53,6 +53,7 @@ configMapGenerator:
       - lib/products.js
       - lib/race-load.js
       - lib/race-summary.js
+      - lib/race-work.js
       - lib/response-bodies.js
       - lib/run.js
       - lib/sale-rule.js
@@ -64,5 +65,7 @@ configMapGenerator:
       - lib/strategies.js
       - lib/summary.js
       - lib/text.js
+      - lib/untested.js
+      - lib/variable-names.js
       - lib/verdicts.js
       - lib/winner.js

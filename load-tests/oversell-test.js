@@ -2,7 +2,7 @@
 // sold is read from the server's ledger, because lost updates hide an oversell from the stock.
 
 import { makeOrder, purchaseConcurrently } from './lib/client.js';
-import { text, wholeNumber } from './lib/config.js';
+import { wholeNumber, word } from './lib/config.js';
 import { guarded } from './lib/errors.js';
 import { registerOptions } from './lib/load-flags.js';
 import { allOf, countPurchase, everyVu, reportOnly } from './lib/metrics.js';
@@ -11,19 +11,27 @@ import { readParameters, readRetry } from './lib/parameters.js';
 import { closeProducts, openProducts, ownStock, productThresholds, requireCommonProduct } from './lib/products.js';
 import { CLIENTS_MAX, joinRace, raceLoad, raceStart, requireRaceLoad } from './lib/race-load.js';
 import { overlapThresholds, summaryOfRace } from './lib/race-summary.js';
+import { QUEUE_WAIT, RACE_WORK, affordsRaceWork } from './lib/race-work.js';
 import { runOptions } from './lib/run.js';
 import { requireStrategy } from './lib/strategies.js';
 
-const LOCK = text('LOCK', 'safe');
+const LOCK = word('LOCK', 'safe');
 const MISTAKE = chosenMistake();
 const VUS = wholeNumber('VUS', 50, 2, CLIENTS_MAX);
 const STOCK = ownStock(1);
-// Without a lock, the work takes so long that others read the stock meanwhile, however slowly the
-// buyers come: it is to oversell each time.
-const DELAY = LOCK === 'none' ? '250ms' : MISTAKES[MISTAKE]?.delay;
 const RETRY = readRetry(MISTAKES[MISTAKE]);
 const BACKOFF = RETRY === 'none' ? {} : { wait: '30s', base: '5ms', cap: '100ms' };
-const ORDER = makeOrder({ lock_strategy: LOCK, mistake: MISTAKE, ...readParameters({ delay: DELAY, ...BACKOFF }, RETRY) });
+const DELAY = LOCK === 'none' ? RACE_WORK : MISTAKES[MISTAKE]?.delay;
+const PARAMETERS = readParameters({ delay: DELAY, ...BACKOFF }, { locks: [LOCK], policies: [RETRY] });
+
+let order;
+
+/** The default work depends on k6's flags, which only setup can see. */
+function orderOf(hasRaceWork) {
+  const work = hasRaceWork && { delay: RACE_WORK, ...(LOCK === 'queue' && { wait: QUEUE_WAIT }) };
+  order ??= makeOrder({ lock_strategy: LOCK, mistake: MISTAKE, ...PARAMETERS, ...work });
+  return order;
+}
 
 export const options = {
   ...runOptions(1),
@@ -52,24 +60,30 @@ export function setup() {
   if (MISTAKE) requireMistake(strategy, MISTAKE);
   requireCommonProduct();
   const [product] = openProducts(1, STOCK, LOCK);
-  return { product, load, startAt: raceStart(load) };
+  const hasRaceWork = PARAMETERS.delay === undefined && affordsRaceWork(load, strategy, STOCK, PARAMETERS);
+  return { product, load, hasRaceWork, startAt: raceStart(load) };
 }
 
 // Purchase: all clients start at the same instant.
-export default guarded(function buy({ product, load, startAt }) {
+export default guarded(function buy({ product, load, hasRaceWork, startAt }) {
+  const purchase = orderOf(hasRaceWork);
   joinRace(load, startAt, (clients) => {
-    const receipts = purchaseConcurrently(ORDER, product, clients);
-    receipts.forEach((receipt) => countPurchase(ORDER, receipt));
+    const receipts = purchaseConcurrently(purchase, product, clients);
+    receipts.forEach((receipt) => countPurchase(purchase, receipt));
     if (MISTAKE) countMistakes(receipts, MISTAKE);
   });
 });
 
 // Audit: the thresholds judge what the server recorded.
-export function teardown({ product }) {
-  const ledgers = closeProducts([product], LOCK, ORDER.tags);
+export function teardown({ product, hasRaceWork }) {
+  const ledgers = closeProducts([product], LOCK, orderOf(hasRaceWork).tags);
   if (MISTAKE) ledgers.forEach((ledger) => countRecordedOverlaps(ledger, LOCK));
 }
 
 export function handleSummary(data) {
-  return summaryOfRace(data, { load: raceLoad(VUS), lock: LOCK, mistake: MISTAKE, retry: RETRY, stock: STOCK });
+  const hasRaceWork = data.setup_data?.hasRaceWork;
+  // The summary states the settings of the orders that were made.
+  orderOf(hasRaceWork);
+  const hasShortWork = PARAMETERS.delay === undefined && !hasRaceWork;
+  return summaryOfRace(data, { load: raceLoad(VUS), lock: LOCK, mistake: MISTAKE, retry: RETRY, stock: STOCK, hasShortWork });
 }

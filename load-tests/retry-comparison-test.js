@@ -11,7 +11,7 @@ import exec from 'k6/execution';
 import { Counter } from 'k6/metrics';
 
 import { makeOrder, purchase, readLedgers, reset } from './lib/client.js';
-import { seconds, someOf, text, wholeNumber } from './lib/config.js';
+import { seconds, someOf, wholeNumber, word } from './lib/config.js';
 import * as column from './lib/columns.js';
 import { guarded } from './lib/errors.js';
 import { statistic } from './lib/facts.js';
@@ -30,11 +30,14 @@ import { summaryOfMany } from './lib/summary.js';
 import { cellOf, counted } from './lib/text.js';
 import { winnerOf } from './lib/winner.js';
 
-const LOCK = text('LOCK', 'safe');
+const LOCK = word('LOCK', 'safe');
 const POLICIES = someOf('POLICIES', ALL) || ALL;
 const RATE = wholeNumber('RATE', 20, LEAST_RATE, 10000);
 const DURATION_S = seconds('DURATION', '10s');
-const PARAMETERS = readParameters({ delay: '10ms', wait: '2s', base: '20ms', cap: '400ms' }, POLICIES[0]);
+const PARAMETERS = readParameters(
+  { delay: '10ms', wait: '2s', base: '20ms', cap: '400ms' },
+  { locks: [LOCK], policies: POLICIES },
+);
 const DELAY_MS = millisecondsOf('delay', PARAMETERS.delay);
 const WAIT_MS = millisecondsOf('wait', PARAMETERS.wait);
 const STOCK = wholeNumber('STOCK', 1e6, 1, 1e9);

@@ -19,7 +19,7 @@ import { counted } from './lib/text.js';
 
 const LOCKS = chosenLocks();
 const STOCK = wholeNumber('STOCK', 1, 0, 1e9);
-const WAYS = readParameters();
+const WAYS = readParameters({}, { locks: LOCKS });
 const ORDERS = Object.fromEntries(LOCKS.map((lock) => [lock, makeOrder({ lock_strategy: lock, ...WAYS })]));
 
 export const options = {
@@ -73,6 +73,7 @@ export function handleSummary(data) {
     row: (_, lock) => strategies.find(({ name }) => name === lock),
     passed: (rows) => `${counted(rows.filter((row) => row.outcomes.sold > 0).length, 'strategy', 'strategies')} ` +
       `sold one unit each, none oversold${skippedOf(strategies)}`,
+    untested: '; purchases never overlapped, so the locks were not tested',
     failed: (reasons, rows) => {
       const tried = rows.filter((row) => row.purchases > 0);
       const unsold = tried.filter((row) => row.outcomes.sold === 0).length;

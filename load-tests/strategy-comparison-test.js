@@ -22,14 +22,17 @@ import { millisecondsOf } from './lib/settings.js';
 import { chosenLocks, promisesExact, requireStrategies, skippedOf } from './lib/strategies.js';
 import { summaryOfMany } from './lib/summary.js';
 import { counted } from './lib/text.js';
-import { NO_OVERLAP } from './lib/verdicts.js';
+import { NO_OVERLAP } from './lib/untested.js';
 import { winnerOf } from './lib/winner.js';
 
 const LOCKS = chosenLocks();
 const RATE = wholeNumber('RATE', 40, LEAST_RATE, 10000);
 // Short, for there are many of them: six herds each.
 const DURATION_S = seconds('DURATION', '3s');
-const PARAMETERS = readParameters({ delay: '5ms', ttl: '5s', retry: 'jitter', wait: '2s', base: '5ms', cap: '100ms' });
+const PARAMETERS = readParameters(
+  { delay: '5ms', ttl: '5s', retry: 'jitter', wait: '2s', base: '5ms', cap: '100ms' },
+  { locks: LOCKS },
+);
 const [DELAY_MS, TTL_MS, WAIT_MS] = ['delay', 'ttl', 'wait'].map((name) => millisecondsOf(name, PARAMETERS[name]));
 // Scarce, so that lost updates become oversold units; enough to last for nine tenths of the run.
 const STOCK = wholeNumber('STOCK', Math.ceil(0.9 * RATE * DURATION_S), 1, 1e9);

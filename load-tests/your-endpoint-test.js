@@ -198,6 +198,7 @@ export function handleSummary(data) {
     notes: [...bodyLines(bodies), ...notesOf(race)],
     abortCause: problem,
     passed: () => passOf(race),
+    untested: '; the lock was not tested unless the requests overlapped inside your service',
     inconclusive: (reasons) => doubtOf(race, reasons),
     failed: () => failureOf(race),
   });

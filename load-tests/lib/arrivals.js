@@ -4,7 +4,7 @@ import exec from 'k6/execution';
 import { Counter, Gauge } from 'k6/metrics';
 
 import { makeOrder, purchase } from './client.js';
-import { PRODUCT, text, wholeNumber } from './config.js';
+import { PRODUCT, wholeNumber, word } from './config.js';
 import { factsOf, statistic } from './facts.js';
 import { flagLoad } from './load-flags.js';
 import { countPurchase } from './metrics.js';
@@ -18,10 +18,10 @@ import { startIn } from './start.js';
 import { requireStrategy } from './strategies.js';
 import { counted, percent } from './text.js';
 
-export const LOCK = text('LOCK', 'safe');
+export const LOCK = word('LOCK', 'safe');
 
 const STOCK = ownStock(1e6);
-const MEMBERS = { lock_strategy: LOCK, ...readParameters() };
+const MEMBERS = { lock_strategy: LOCK, ...readParameters({}, { locks: [LOCK] }) };
 
 /** Purchases per second that are offered now. */
 const arrivalRate = new Gauge('arrival_rate');

@@ -144,7 +144,7 @@ function markUsed(response) {
 /**
  * What is bought over and over: the members of the request, where undefined ones are not sent and
  * `{product}` stands for the product. Its tags are those of all its samples. A summary states the
- * settings of the orders that init code makes.
+ * settings of the orders that init code or `handleSummary` makes.
  */
 export function makeOrder(members, tags = {}) {
   recordSettings(members);
@@ -278,6 +278,21 @@ export function readStocks(products, lock) {
 /** The recorded events of a product. */
 export function readHistory(product, lock) {
   const [{ body }] = look('history', [productPath(product, lock)]);
+  return eventsIn(body);
+}
+
+/**
+ * @param {string} product
+ * @param {string} lock
+ * @returns {object[]} Like `readHistory`, but empty if the server gives none.
+ */
+export function tryHistory(product, lock) {
+  const how = { ...params('history'), responseCallback: null };
+  const { status, body } = http.get(`${BASE_URL}/history${productPath(product, lock)}`, how);
+  return status === 200 ? eventsIn(body) : [];
+}
+
+function eventsIn(body) {
   return (body || '').split('\n').filter(Boolean).map((line) => JSON.parse(line));
 }
 

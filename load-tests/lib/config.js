@@ -2,6 +2,8 @@
 // stops the run here, before any request is sent: a typo must not become a different experiment.
 // The names avoid k6's own (K6_VUS, K6_DURATION, …): load-flags.js reads those.
 
+import { COMMON_VARIABLES, VARIABLES, misnamed } from './variable-names.js';
+
 /** An address, without the user and password that it may have. */
 export function withoutPassword(url) {
   return url.replace(/[^/]*@/, '');
@@ -12,15 +14,10 @@ export function withoutSecrets(url) {
   return withoutPassword(url.replace(/[?#][^]*/, ''));
 }
 
-/** The variables that only some scripts use. The environment has others, which are not meant for k6. */
-const VARIABLES = [
-  'ARRIVALS', 'BASE', 'BODY', 'CAP', 'COUNT_FIELD', 'COUNT_HEADERS', 'COUNT_URL', 'CRASHES', 'DELAY', 'DURATION',
-  'EXTENSIONS', 'GROWTH_FDS', 'GROWTH_MB', 'HEADERS', 'LOCK', 'LOCKS', 'MAX_RATE', 'METHOD', 'MIN_SOLD',
-  'MISTAKE', 'ORDER', 'P95_MS', 'P99_MS', 'PAIRS', 'POLICIES', 'PRODUCT', 'PRODUCTS', 'RATE',
-  'REJECTED_STATUS', 'RETRY', 'SETTLE', 'SLACK', 'SLOW_MAX', 'SLOW_MS', 'SOLD_BODY', 'SOLD_LOCATION', 'SOLD_STATUS',
-  'SPIKE_RATE', 'START_AT', 'STEP', 'STOCK', 'TTL', 'URL', 'USERS_FILE', 'VUS', 'WAIT', 'WARMUP_PATH',
-];
 const used = new Set();
+/** Why a variable that was read has no effect, by its name. */
+const reasons = new Map();
+const notes = new Set();
 
 function read(name) {
   used.add(name);
@@ -41,10 +38,42 @@ export function isUsed(name) {
   return used.has(name);
 }
 
-/** A line about the variables that are set but have no effect, if any. Not an error: shells share them. */
+/**
+ * @param {string} name
+ * @returns {boolean} An empty variable counts as not set.
+ */
+export function isSet(name) {
+  return Boolean(__ENV[name]);
+}
+
+/**
+ * For variables to which other settings leave no effect.
+ * @param {string[]} names
+ * @param {string} reason A sentence.
+ */
+export function markIneffective(names, reason) {
+  names.filter(isUsed).forEach((name) => reasons.set(name, reason));
+  markUnused(...names);
+}
+
+/** @param {string} note A warning about a variable's value, for `ignoredNotes`. */
+export function addNote(note) {
+  notes.add(note);
+}
+
+/** Lines about the variables that are set but have no effect, or not all of it. No errors: shells share them. */
 export function ignoredNotes() {
-  const ignored = VARIABLES.filter((name) => __ENV[name] && !used.has(name));
-  return ignored.length > 0 ? [`Ignored, because this run does not use them: ${ignored.join(', ')}.`] : [];
+  const unused = VARIABLES.filter((name) => isSet(name) && !used.has(name));
+  const strays = misnamed(Object.keys(__ENV).filter(isSet));
+  const ignored = [...unused, ...strays.map(({ name }) => name)];
+  const fixes = strays.filter(({ meant }) => used.has(meant) || COMMON_VARIABLES.includes(meant))
+    .map(({ name, meant }) => `Instead of ${name}, set ${meant}.`);
+  return [
+    ...(ignored.length > 0 ? [`Ignored, because this run does not use them: ${ignored.join(', ')}.`] : []),
+    ...new Set(unused.map((name) => reasons.get(name)).filter(Boolean)),
+    ...fixes,
+    ...notes,
+  ];
 }
 
 function refuse(name, valid) {
@@ -146,11 +175,19 @@ export function milliseconds(name, fallback) {
   return wholeDuration(name, fallback, 'ms', '5ms or 2s');
 }
 
-/** One of a few words. */
+/** One of a few words, in any case. */
 export function oneOf(name, words, fallback) {
-  const value = read(name) || fallback;
-  if (!words.includes(value)) refuse(name, `one of: ${words.join(' ')}`);
-  return value;
+  const value = (read(name) || fallback)?.toLowerCase();
+  return words.find((it) => it.toLowerCase() === value) ?? refuse(name, `one of: ${words.join(' ')}`);
+}
+
+/**
+ * @param {string} name
+ * @param {string} fallback
+ * @returns {string} A word in any case, of which the server says whether it is valid.
+ */
+export function word(name, fallback) {
+  return text(name, fallback).toLowerCase();
 }
 
 /** Parses every list variable as the server does: split at commas, trim, drop empty items. */
@@ -161,7 +198,7 @@ export function list(name) {
 
 /** Some of a few words, with commas between them, in the order given; undefined when not given. */
 export function someOf(name, words) {
-  const chosen = list(name);
+  const chosen = list(name)?.map((it) => it.toLowerCase());
   if (chosen && chosen.some((it, i) => !words.includes(it) || chosen.indexOf(it) !== i)) {
     refuse(name, `a comma-separated list of ${words.join(',')}, without duplicates`);
   }

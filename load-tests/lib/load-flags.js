@@ -1,4 +1,4 @@
-// k6's own flags for the load: --vus, --iterations, --duration and --stage, or their K6_* variables.
+// k6's own flags for the load: --vus, --iterations, --duration, --stage and --once, or their K6_* variables.
 // k6 applies them after the init code, so only `registerOptions` may be called there.
 
 import exec from 'k6/execution';
@@ -11,12 +11,21 @@ const LOAD_VARIABLES = ['VUS', 'RATE', 'MAX_RATE', 'SPIKE_RATE', 'PAIRS', 'CRASH
 let script;
 
 /**
+ * @param {{vus?: number, iterations?: number}} scenario
+ * @returns {string} Equal for a scenario as the script declares it, and as k6 reports it unchanged.
+ */
+function sizeOf({ vus, iterations }) {
+  return JSON.stringify([vus ?? null, iterations ?? null]);
+}
+
+/**
  * k6 shows --vus only in the script's own `options`, which it updates in place. `followsScenario`:
  * the script runs the scenario that k6 builds from its flags. `followsVus`: also --vus on its own.
  * `unless`: the variable, if any, that keeps the script from following them in this run.
  */
 export function registerOptions(options, { followsScenario = false, followsVus = false, unless } = {}) {
-  script = { options, followsScenario: followsScenario && !unless, followsVus, unless };
+  const sizes = Object.entries(options.scenarios ?? {}).map(([name, scenario]) => [name, sizeOf(scenario)]);
+  script = { options, sizes: new Map(sizes), followsScenario: followsScenario && !unless, followsVus, unless };
 }
 
 /** Parses a duration as k6 normalizes it, such as `1m30.5s`. */
@@ -37,7 +46,10 @@ export function flagVus() {
  * `iterations` and `durationS` are its limits, and a ramp reaches the peak after `peakS` seconds.
  */
 export function flagLoad() {
-  const scenario = exec.test.options.scenarios.default;
+  // Most flags make a scenario of their own, but --once keeps the name of the script's.
+  const { scenarios } = exec.test.options;
+  const resized = Object.keys(scenarios).find((name) => script.sizes.has(name) && sizeOf(scenarios[name]) !== script.sizes.get(name));
+  const scenario = scenarios.default ?? scenarios[resized];
   if (!scenario) return null;
   const { vus, iterations, duration, maxDuration, startVUs, stages } = scenario;
   if (!stages) return { vus: vus ?? 1, iterations, durationS: secondsOf(duration ?? maxDuration) };
@@ -69,7 +81,7 @@ function variablesHint() {
 export function flagProblem() {
   return flagLoad() && !script.followsScenario &&
     `${script.unless ? `with ${script.unless}, ` : ''}this script has its own scenarios: ` +
-    'remove --vus, --iterations, --duration, --stage and their ' +
+    'remove --vus, --iterations, --duration, --stage, --once and their ' +
     `K6_* variables. ${variablesHint()}`;
 }
 

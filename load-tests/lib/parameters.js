@@ -1,10 +1,17 @@
 // Reads the variables that set purchase parameters, so that each means the same in every script.
 
-import { durationWithUnit, oneOf, serverDuration } from './config.js';
+import { addNote, durationWithUnit, isSet, markIneffective, oneOf, serverDuration, text } from './config.js';
 import { POLICIES } from './policies.js';
+import { DEFAULTS, millisecondsOf } from './settings.js';
 
-/** With a `wait`, the time ends the retries, and not their number. */
+/** The server's limit. With a `wait`, it is the default: the time ends the retries, and not their number. */
 const RETRIES_MAX = 1000;
+
+/** The strategies that take no lease, and those that never retry. */
+const WITHOUT_TTL = /^(none|((postgres|mysql)-)?(atomic|optimistic|row))$/;
+const WITHOUT_RETRIES = /^(none|queue|((postgres|mysql)-)?(atomic|row))$/;
+/** The strategies that block without a retry: for a row, for a connection or in the queue. */
+const BLOCKING = /^(queue|layered|(postgres|mysql)-(atomic|optimistic|row))$/;
 
 /**
  * Members of a purchase's request. An undefined one is not sent, so the server's default applies.
@@ -28,21 +35,54 @@ export function readRetry(defaults = {}) {
 
 /**
  * @param {Parameters} defaults The script's own.
- * @param {string} retry Replaces RETRY in a script that chooses the policy itself.
- * @returns {Parameters}
+ * @returns {Parameters} A cap that was not given is at least the base.
  */
-export function readParameters(defaults = {}, retry = readRetry(defaults)) {
-  // `wait` also limits the wait for a row lock or in `queue`, whatever the policy.
-  const wait = durationWithUnit('WAIT', defaults.wait);
+function readBackoff(defaults) {
   const base = durationWithUnit('BASE', defaults.base);
   const cap = durationWithUnit('CAP', defaults.cap);
-  return {
+  const first = base ?? DEFAULTS.base;
+  if (millisecondsOf('cap', cap ?? DEFAULTS.cap) >= millisecondsOf('base', first)) return { base, cap };
+  if (!isSet('CAP')) return { base, cap: first };
+  addNote(`CAP is below the base of ${first}, so no retry waits longer than ${cap}.`);
+  return { base, cap };
+}
+
+/** @returns {number | undefined} An invalid value is no error, because other programs use this name too. */
+function readMaxRetries() {
+  const value = text('MAX_RETRIES', undefined, /[^]/);
+  if (/^\d+(e\d)?$/.test(value) && Number(value) <= RETRIES_MAX) return Number(value);
+  markIneffective(['MAX_RETRIES'], `MAX_RETRIES must be a whole number from 0 to ${RETRIES_MAX}.`);
+  return undefined;
+}
+
+/**
+ * @param {string[]} locks
+ * @param {string[]} policies
+ */
+function markIneffectiveUnder(locks, policies) {
+  const all = (pattern) => locks.length > 0 && locks.every((lock) => pattern.test(lock));
+  const limits = ['BASE', 'CAP', 'MAX_RETRIES', ...(locks.some((lock) => BLOCKING.test(lock)) ? [] : ['WAIT'])];
+  const retries = policies.some((it) => it !== 'none');
+  if (all(WITHOUT_TTL)) markIneffective(['TTL'], 'No strategy of this run has a TTL.');
+  if (all(WITHOUT_RETRIES)) markIneffective(retries ? [...limits, 'RETRY'] : limits, 'No strategy of this run retries.');
+  else if (!retries) markIneffective(limits, 'No purchase retries without a policy, such as RETRY=jitter.');
+}
+
+/**
+ * @param {Parameters} defaults The script's own.
+ * @param {{locks?: string[], policies?: string[]}} run `policies` replaces RETRY, and the result has the first.
+ * @returns {Parameters}
+ */
+export function readParameters(defaults = {}, { locks = [], policies = [readRetry(defaults)] } = {}) {
+  const wait = durationWithUnit('WAIT', defaults.wait);
+  const parameters = {
     delay: serverDuration('DELAY', defaults.delay),
     ttl: serverDuration('TTL', defaults.ttl),
-    retry,
+    retry: policies[0],
     wait,
-    base,
-    cap,
-    max_retries: wait && RETRIES_MAX,
+    ...readBackoff(defaults),
+    max_retries: readMaxRetries() ?? (wait && RETRIES_MAX),
   };
+  markIneffectiveUnder(locks, policies);
+  return parameters;
 }

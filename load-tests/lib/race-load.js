@@ -29,7 +29,7 @@ export function raceLoad(defaultClients) {
 
 /** Why the purchases of this load could not race, if they could not. */
 export function raceProblem({ vus, senders }) {
-  if (vus < 2) return `a race needs at least 2 clients, but k6's flags allow ${vus}. Raise --vus, --iterations or the --stage target`;
+  if (vus < 2) return `a race needs at least 2 clients, but k6's flags allow ${vus}. Raise --vus, --iterations or the --stage target, and omit --once`;
   const { batch, batchPerHost } = exec.test.options;
   const connections = Math.ceil(vus / senders);
   return connections > Math.min(batch, batchPerHost || Infinity) &&

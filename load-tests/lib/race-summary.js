@@ -7,9 +7,11 @@ import { loadText } from './load-flags.js';
 import { MISTAKES } from './mistakes.js';
 import { productNotes } from './products.js';
 import { raceProblem } from './race-load.js';
+import { SHORT_WORK } from './race-work.js';
 import { summaryOfOne } from './summary.js';
 import { counted } from './text.js';
-import { NO_OVERLAP, salesOf, turnedAway } from './verdicts.js';
+import { NO_OVERLAP } from './untested.js';
+import { salesOf, turnedAway } from './verdicts.js';
 
 /**
  * @typedef {object} Race
@@ -18,6 +20,7 @@ import { NO_OVERLAP, salesOf, turnedAway } from './verdicts.js';
  * @property {string} [mistake]
  * @property {string} retry
  * @property {number} [stock] Undefined with PRODUCT.
+ * @property {boolean} hasShortWork Whether the work is the server's default.
  */
 
 const RACED = 'count>0';
@@ -99,7 +102,7 @@ function notesOf(metrics, { load, lock, mistake }) {
  * @returns {Record<string, string>}
  */
 export function summaryOfRace(data, race) {
-  const { load, lock, mistake, retry, stock } = race;
+  const { load, lock, mistake, retry, stock, hasShortWork } = race;
   const conditions = [loadText(load), PRODUCT ? `product ${PRODUCT}` : `${stock} in stock`];
   if (retry !== 'none') conditions.push(`retry=${retry}`);
   if (mistake) conditions.push(`mistake=${mistake}`);
@@ -108,7 +111,7 @@ export function summaryOfRace(data, race) {
     experiment: `oversell-test: ${conditions.join(', ')}`,
     lock,
     facts: { mistake },
-    passed: () => salesOf(data.metrics) + misuse,
+    passed: () => salesOf(data.metrics) + misuse + (hasShortWork ? `; ${SHORT_WORK}` : ''),
     failed: (reasons) => reasons + misuse,
     product: data.setup_data?.product,
     abortCause: raceProblem(load),

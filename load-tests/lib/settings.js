@@ -3,7 +3,7 @@
 import { DEFAULT_UNITS } from './config.js';
 
 /** The defaults of `/purchase`, which are the same in every version of the server. */
-const DEFAULTS = { delay: '1ms', ttl: '5s', retry: 'none', base: '100ms', cap: '2s', wait: '10s', max_retries: 15 };
+export const DEFAULTS = { delay: '1ms', ttl: '5s', retry: 'none', base: '100ms', cap: '2s', wait: '10s', max_retries: 15 };
 const DURATIONS = ['delay', 'ttl', 'base', 'cap', 'wait'];
 /** What is bought, and under which strategy. A summary has that elsewhere. */
 const SUBJECTS = ['items', 'lock_strategy'];
@@ -25,7 +25,7 @@ export function millisecondsOf(name, duration) {
 }
 
 /**
- * Call this in init code, which is all that k6 runs before `handleSummary`.
+ * Call this in init code or in `handleSummary`, which sees nothing that a VU has done.
  * @param {object} members The members of a purchase's request.
  */
 export function recordSettings(members) {

@@ -23,7 +23,7 @@ let variable;
 export function chosenLocks(fallback = KNOWN) {
   variable = list('LOCKS') ? 'LOCKS' : 'LOCK';
   // Only the server knows its added strategies, so setup checks those names.
-  const added = (list(variable) || []).filter((name) => isAdded(name) && NAME.test(name));
+  const added = (list(variable) || []).map((name) => name.toLowerCase()).filter((name) => isAdded(name) && NAME.test(name));
   chosen = someOf(variable, [...KNOWN, ...new Set(added)]);
   return chosen || fallback;
 }

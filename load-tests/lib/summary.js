@@ -12,6 +12,7 @@ import { productPath } from './paths.js';
 import { TREND_STATS, grafanaLink, runId } from './run.js';
 import { allSettings } from './settings.js';
 import { cellOf, counted, ms, percent, textOf } from './text.js';
+import { untestedOf } from './untested.js';
 import { verdictOf } from './verdicts.js';
 
 const SUMMARY_JSON = text('SUMMARY_JSON');
@@ -21,13 +22,14 @@ const SUMMARY_JUNIT = text('SUMMARY_JUNIT');
 /**
  * What `handleSummary` returns. A script gives its `experiment` in words, `facts` for programs, and
  * for people a `table` ({ header, rows }) and `notes`. Thresholds are null if k6 was told not to judge.
- * Optional: `passed`, `failed`, `inconclusive` and `abortCause` for `verdictOf`; `winner()`, for a
+ * Optional: `passed`, `failed`, `inconclusive`, `untested` and `abortCause` for `verdictOf`; `winner()`, for a
  * comparison that passed; `arrivals`, and the `load` of a test of capacity; `product`, if the run has only one;
  * `endpoint`, if the server is not Locklab and so has no pages to link to.
  */
 export function summary(data, {
   experiment, facts, table: whole, notes = [], measured = facts.purchases > 0,
   passed, failed, inconclusive, abortCause, winner, arrivals, load, product, endpoint, lock = facts.lock,
+  untested = untestedOf(trialsOf(data.metrics, facts, lock)),
 }) {
   const id = runId();
   const judged = thresholdsOf(data.metrics);
@@ -39,6 +41,7 @@ export function summary(data, {
   const bottleneck = load || hasDropped ? bottleneckOf(data.metrics, { lock, load }) : null;
   const verdict = verdictOf(data, {
     crossed, measured, lock, load, bottleneck, abortCause: flagProblem() || abortCause, passed, failed, inconclusive,
+    untested,
   });
   const best = winner && verdict.startsWith('PASS') ? winner() : null;
   const report = {
@@ -75,6 +78,20 @@ export function summary(data, {
   if (SUMMARY_HTML) outputs[SUMMARY_HTML] = htmlOf(shown);
   if (SUMMARY_JUNIT) outputs[SUMMARY_JUNIT] = junitOf(shown);
   return outputs;
+}
+
+/**
+ * @param {object} metrics
+ * @param {{rows?: object[]}} facts
+ * @param {string} [lock]
+ * @returns {import('./untested.js').Trial[]} None if this machine read no ledger, and so vouches for no lock.
+ */
+function trialsOf(metrics, { rows = [] }, lock) {
+  const retry = allSettings()[0]?.retry;
+  const compared = rows.filter((row) => row.lock || row.retry);
+  const trials = compared.length > 0 ? compared : [factsOf(metrics)];
+  // An expected oversell needs no caveat.
+  return trials.filter(({ ledger }) => ledger?.audits_ok > 0).map((it) => ({ lock, retry, ...it }));
 }
 
 /**
@@ -135,7 +152,7 @@ export function summaryOfOne(data, { experiment, lock, facts = {}, more = [], ..
 }
 
 /** The summary of a script that buys nothing, and reads what others have sold. */
-export function summaryOfLedgers(data, { experiment, lock, product }) {
+export function summaryOfLedgers(data, { experiment, lock, product, untested }) {
   const { ledger } = factsOf(data.metrics);
   return summary(data, {
     experiment: `${experiment}, lock=${lock}`,
@@ -143,6 +160,7 @@ export function summaryOfLedgers(data, { experiment, lock, product }) {
     table: { rows: ledgerLines(ledger) },
     measured: ledger !== null,
     product,
+    untested,
   });
 }
 

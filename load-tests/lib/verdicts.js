@@ -7,6 +7,7 @@ import { factsOf, statistic } from './facts.js';
 import { flagLoad, secondsOf } from './load-flags.js';
 import { isShare } from './run.js';
 import { NOTHING_JUDGED, NOTHING_MEASURED, cellOf, counted, ms, percent } from './text.js';
+import { NO_OVERLAP } from './untested.js';
 
 export const NO_RECOVERY = 'no client bought again after an outage';
 const REASONS_MAX = 3;
@@ -85,9 +86,6 @@ export function turnedAway({ ledger, purchases, outcomes }) {
   return hasStockLeft ? purchases - outcomes.sold - outcomes.unavailable - outcomes.error : 0;
 }
 
-/** Without a lock, any two purchases of a product that overlap lose an update. */
-export const NO_OVERLAP = '`none` lost no update, so its purchases never overlapped';
-
 /** What a passing run sold, according to the ledgers. */
 export function salesOf(metrics) {
   const facts = factsOf(metrics);
@@ -130,9 +128,10 @@ function plannedSeconds() {
 /**
  * `crossed` is null if thresholds are disabled. A script may supply the text after PASS and FAIL:
  * `passed()` and `failed(reasons)`. If `inconclusive(reasons)` returns a text, the run is not a failure.
+ * `untested` says what a pass has not shown.
  */
 export function verdictOf({ metrics, state }, {
-  crossed, measured, lock, load, bottleneck, abortCause, passed, failed, inconclusive,
+  crossed, measured, lock, load, bottleneck, abortCause, passed, failed, inconclusive, untested,
 }) {
   const count = (name) => statistic(metrics, name, {}, 'count');
   if (abortCause || count('aborts') > 0) return `ABORTED: ${abortCause || 'see k6\'s log for the cause'}`;
@@ -155,6 +154,6 @@ export function verdictOf({ metrics, state }, {
   if (!isShare() && count('iterations') < planned) {
     return `INCOMPLETE: stopped after ${count('purchases')} of ${planned} purchases, with no threshold crossed`;
   }
-  const untested = lock === 'none' && count('audits_read') > 0 ? `; ${NO_OVERLAP}` : '';
-  return `PASS: ${passed ? passed() : salesOf(metrics)}${untested}${limit}`;
+  const control = lock === 'none' && count('audits_read') > 0 ? `; ${NO_OVERLAP}` : '';
+  return `PASS: ${passed ? passed() : salesOf(metrics)}${control}${untested}${limit}`;
 }

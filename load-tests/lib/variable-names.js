@@ -1,0 +1,65 @@
+// The names of the scripts' variables, and the names that people set instead of them.
+
+/** The variables that only some scripts use. The environment has others, which are not meant for k6. */
+export const VARIABLES = [
+  'ARRIVALS', 'BASE', 'BODY', 'CAP', 'COUNT_FIELD', 'COUNT_HEADERS', 'COUNT_URL', 'CRASHES', 'DELAY', 'DURATION',
+  'EXTENSIONS', 'GROWTH_FDS', 'GROWTH_MB', 'HEADERS', 'LOCK', 'LOCKS', 'MAX_RATE', 'MAX_RETRIES', 'METHOD', 'MIN_SOLD',
+  'MISTAKE', 'ORDER', 'P95_MS', 'P99_MS', 'PAIRS', 'POLICIES', 'PRODUCT', 'PRODUCTS', 'RATE',
+  'REJECTED_STATUS', 'RETRY', 'SETTLE', 'SLACK', 'SLOW_MAX', 'SLOW_MS', 'SOLD_BODY', 'SOLD_LOCATION', 'SOLD_STATUS',
+  'SPIKE_RATE', 'START_AT', 'STEP', 'STOCK', 'TTL', 'URL', 'USERS_FILE', 'VUS', 'WAIT', 'WARMUP_PATH',
+];
+
+/** The variables that every script reads. */
+export const COMMON_VARIABLES = [
+  'ADMIN_TOKEN', 'BASE_URL', 'GRAFANA_URL', 'LINK_PORT', 'LINK_URL', 'RUN_ID', 'SUMMARY_HTML', 'SUMMARY_JSON',
+  'SUMMARY_JUNIT',
+];
+
+/**
+ * The names in `locklab compare`, the summary and the API, each with its variable, if it has one.
+ * @type {Record<string, string | null>}
+ */
+const OTHER_NAMES = {
+  BUYERS: 'VUS', CLIENTS: 'VUS', CONCURRENCY: 'VUS', FAULT: null, HOLDS: 'DELAY', ITEMS: null, ITERATIONS: null,
+  LATENCY: null, LOCK_STRATEGY: 'LOCK', P50: null, POLICY: 'RETRY', PROCESSES: null, PRODUCT_ID: 'PRODUCT',
+  QUANTITY: null, RETRIES: 'MAX_RETRIES', RUNS: null, SEED: null, SERVERS: null, STRATEGY: 'LOCK', STRICT: null,
+  WAITER_LIMIT: null, WORK: 'DELAY',
+};
+
+/** k6's own variables and those of shells, which only resemble a setting. */
+const UNRELATED = ['BASH', 'DATE', 'K6_DURATION', 'K6_ITERATIONS', 'K6_VUS', 'TTY'];
+
+/**
+ * @param {string} name
+ * @returns {string} Without case, separators, k6's prefix and the summary's unit.
+ */
+function stem(name) {
+  return name.toUpperCase().replace(/^K6_|[_-]MS$|[_-]/g, '');
+}
+
+/**
+ * @param {string} typed
+ * @param {string} name
+ * @returns {boolean} Whether one character was added, omitted, swapped with the next or replaced.
+ */
+function isTypo(typed, name) {
+  let at = 0;
+  while (at < name.length && typed[at] === name[at]) at += 1;
+  const restMatches = (skipTyped, skipName) => typed.slice(at + skipTyped) === name.slice(at + skipName);
+  const isSwap = typed[at] === name[at + 1] && typed[at + 1] === name[at] && restMatches(2, 2);
+  return restMatches(1, 0) || restMatches(0, 1) || restMatches(1, 1) || isSwap;
+}
+
+/**
+ * @param {string[]} names The names in the environment.
+ * @returns {{name: string, meant: string | null}[]} Those that look like a setting, but are no variable.
+ */
+export function misnamed(names) {
+  const variables = [...VARIABLES, ...COMMON_VARIABLES];
+  const known = [...variables.map((it) => [it, it]), ...Object.entries(OTHER_NAMES)].map(([it, meant]) => [stem(it), meant]);
+  return names.filter((name) => !variables.includes(name) && !UNRELATED.includes(name)).sort().flatMap((name) => {
+    const typed = stem(name);
+    const match = known.find(([it]) => it === typed) ?? known.find(([it]) => isTypo(typed, it));
+    return match ? [{ name, meant: match[1] }] : [];
+  });
+}
