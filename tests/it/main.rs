@@ -11,6 +11,7 @@ mod etcd;
 mod http;
 mod load_tests;
 mod locks;
+mod negative_controls;
 mod observability;
 mod process;
 mod redis;

@@ -29,7 +29,7 @@ pub fn locklab() -> &'static str {
     &PATH
 }
 
-/// The path of a program in `examples/`. Slow tests cannot use it: their stages build no examples.
+/// The path of a program in `examples/`.
 pub fn example(name: &str) -> String {
     Path::new(locklab()).with_file_name("examples").join(name).to_str().unwrap().to_owned()
 }
