@@ -78,7 +78,8 @@ async fn oversell_reports_buyers_turned_away_unless_they_retry() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
     let race = ["STOCK=500", "VUS=6", "TTL=60s"];
-    let verdict = "PASS: 1 of 500 sold, none oversold; 5 of 6 buyers turned away with stock left\n";
+    let verdict =
+        "PASS: 1 of 500 sold, none oversold; 5 of 6 buyers turned away with stock left; the";
     let run = overlapping(&server, 6, "oversell-test.js", &race).await;
     run.assert_exit_code(0).assert_verdict(verdict).assert_output("RETRY=jitter");
     let retrying = [&race[..], &["RETRY=jitter", "DELAY=100ms"]].concat();

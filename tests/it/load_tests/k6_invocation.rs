@@ -209,7 +209,10 @@ async fn works_with_a_server_that_takes_the_product_in_the_path() {
     let run = k6(&stub.url, "verdict.js", &["PRODUCT=sale"]).await.assert_exit_code(0);
     run.assert_output("/products/sale?lock=safe");
     let paths: Vec<String> = stub.requests().into_iter().map(|it| it.path).collect();
-    assert_eq!(paths[paths.len() - 3..], ["/stock/sale", "/audit/sale", "/latency"]);
+    assert_eq!(
+        paths[paths.len() - 4..],
+        ["/stock/sale", "/audit/sale", "/history/sale", "/latency"]
+    );
     // Clients remove this name from a path.
     let server = Server::start(&[]);
     k6(&server.url, "setup.js", &["PRODUCT=.."]).await.assert_exit_code(0);

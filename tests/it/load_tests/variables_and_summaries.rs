@@ -98,7 +98,7 @@ fn every_variable_of_a_script_is_listed() {
         let quoted = text.split(before).skip(1).filter_map(|rest| rest.split('\'').next());
         quoted.filter(is_name).map(str::to_owned).collect()
     };
-    let config = read("load-tests/lib/config.js");
+    let config = read("load-tests/lib/variable-names.js");
     let (_, rest) = config.split_once("const VARIABLES = [").unwrap();
     let listed = names(rest.split_once(']').unwrap().0, "'");
     // These two files read the variables that all scripts share.

@@ -15,9 +15,9 @@ use crate::{
 /// The script must not use `BASE_URL`.
 const CLOSED: &str = "http://127.0.0.1:1";
 const SCRIPT: &str = "your-endpoint-test.js";
-const PASS: &str = "PASS: 2 of 2 sold, none oversold\n";
+const PASS: &str = "PASS: 2 of 2 sold, none oversold; the lock was not tested unless";
 const FAIL: &str = "FAIL: 3 oversold (5 sold, stock 2)\n";
-const COUNTED_PASS: &str = "PASS: 2 of 2 sold, none oversold, according to COUNT_URL\n";
+const COUNTED_PASS: &str = "PASS: 2 of 2 sold, none oversold, according to COUNT_URL; the lock";
 const COUNTED_FAIL: &str = "FAIL: 3 oversold (5 sold, stock 2), according to COUNT_URL\n";
 const COUNT: &[&str] =
     &["COUNT_URL={shop}/sales?key=secret", "COUNT_FIELD=orders.total", "SETTLE=1ms"];
@@ -112,7 +112,7 @@ async fn exhaustive_a_pass_needs_more_competing_requests_than_units() {
     for (admitted, status) in [(1, 429), (2, 401), (2, 403)] {
         assert_never_competed(admitted, status).await;
     }
-    let pass = "PASS: 2 of 2 sold, none oversold; 2 requests got 429, and never competed\n";
+    let pass = "PASS: 2 of 2 sold, none oversold; 2 requests got 429, and never competed; the lock";
     race_both(Design { admits: (3, 429), ..CORRECT }, &[], [pass, "FAIL: 1 oversold"]).await;
     let rejects_with_429 = Design { statuses: [201, 429], ..CORRECT };
     race_both(rejects_with_429, &["REJECTED_STATUS=429"], [PASS, FAIL]).await;
