@@ -173,7 +173,7 @@ async fn unexpected_oversell_explains_its_exit_code() {
 #[cfg(feature = "slow-tests")]
 async fn progress_is_not_repeated_and_quiet_has_none() {
     let progress = async |form: &str| {
-        let stderr = text(&oversell(&["--delay=5s", "--ttl=60s", form]).await.stderr);
+        let stderr = text(&oversell(&["--delay=5s", form]).await.stderr);
         let lines = stderr.lines().filter(|line| line.starts_with("locklab: "));
         lines.map(str::to_owned).collect::<Vec<_>>()
     };
