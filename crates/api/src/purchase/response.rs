@@ -217,6 +217,10 @@ pub fn server_timing(receipt: &Receipt) -> Option<HeaderValue> {
         (", backend;dur=", backend),
     ] {
         timing.extend_from_slice(label.as_bytes());
+        if elapsed.is_zero() {
+            timing.push(b'0');
+            continue;
+        }
         // serde_json formats numbers several times faster than `format!`, but writes 5 as 5.0.
         serde_json::to_writer(&mut timing, &millis(elapsed)).ok()?;
         if timing.ends_with(b".0") {

@@ -65,7 +65,9 @@ impl<T: fmt::Display> fmt::Display for RedisKey<'_, T> {
         match self.tag {
             // The common case. `write!` would take several times as long.
             Tag::Untagged => {
-                f.write_str(prefix)?;
+                if !prefix.is_empty() {
+                    f.write_str(prefix)?;
+                }
                 f.write_str(kind)?;
                 owner.fmt(f)
             }
