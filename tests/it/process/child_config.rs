@@ -14,7 +14,7 @@ use crate::support::{
 };
 
 /// A value of each flag that children share, other than its default, as they are told it.
-const CHANGED: [(&str, &str); 45] = [
+const CHANGED: [(&str, &str); 46] = [
     ("allowed-hosts", "a.example,b.example"),
     ("redis-url", "redis://127.0.0.1:1"),
     ("redis-prefix", "shop:"),
@@ -32,6 +32,7 @@ const CHANGED: [(&str, &str); 45] = [
     ("postgres-pool-size", "11"),
     ("mysql-url", "mysql://user:hunter2@127.0.0.1:1/none"),
     ("mysql-pool-size", "12"),
+    ("waiter-limit", "off"),
     ("sql-timeout", "1900000us"),
     ("redis-tls-ca", "Cargo.toml"),
     ("redis-tls-cert", "Cargo.toml"),
