@@ -62,6 +62,8 @@ pub enum Bottleneck {
     Conflicts,
     /// Clients slept between attempts while the lock was free.
     RetryDelay,
+    /// The same, if they may also have run out of retries. A shorter delay alone then fails more.
+    RetryDelayOrLimit,
     /// A backend failed purchases.
     Errors,
     Cpu,
@@ -88,6 +90,7 @@ pub struct Evidence {
     pub lock_idle_share: f64,
     /// Whether clients retried a lock after a delay.
     pub is_polling: bool,
+    pub has_retry_limit: bool,
     /// Whether clients purchased in a loop. Their demand is infinite.
     pub is_closed: bool,
     pub cpu_share: f64,
@@ -123,6 +126,11 @@ impl Evidence {
         let is_late = self.lag_p99_ms >= LAG_MIN_MS.max(self.latency_p99_ms / 2.0);
         let is_starved = self.lag_mean_ms >= MEAN_LAG_MIN_MS.max(self.work_ms / 4.0 / WAKEUPS);
         let pool = if self.is_atomic_sql { Bottleneck::PoolOrRow } else { Bottleneck::Pool };
+        let retries = if self.has_retry_limit {
+            Bottleneck::RetryDelayOrLimit
+        } else {
+            Bottleneck::RetryDelay
+        };
         let causes = [
             (is_lock_saturated, Bottleneck::Lock),
             // A failing backend also adds attempts that sell nothing, and waiters.
@@ -131,7 +139,7 @@ impl Evidence {
             (is_late || is_starved, Bottleneck::Generator),
             (self.has_errors, Bottleneck::Errors),
             (is_pool_full, pool(self.pool.0)),
-            (self.is_polling && self.lock_idle_share >= IDLE_SHARE_MIN, Bottleneck::RetryDelay),
+            (self.is_polling && self.lock_idle_share >= IDLE_SHARE_MIN, retries),
             (self.contention >= 0.5, Bottleneck::Lock),
             (self.reached_max_in_flight, Bottleneck::MaxInFlight),
         ];
@@ -145,6 +153,7 @@ impl Bottleneck {
             Self::Lock => "the lock",
             Self::Conflicts => "write conflicts",
             Self::RetryDelay => "the retry delay",
+            Self::RetryDelayOrLimit => "the retry delay, or the retry limit",
             Self::Errors => "backend errors",
             Self::Cpu => "this machine's CPU",
             Self::Generator => "the load generator",
@@ -158,7 +167,7 @@ impl Bottleneck {
     /// `load_flag` is the flag that sets the load.
     pub fn fix(self, load_flag: &str) -> Option<String> {
         match self {
-            Self::Lock | Self::Conflicts | Self::RetryDelay => None,
+            Self::Lock | Self::Conflicts | Self::RetryDelay | Self::RetryDelayOrLimit => None,
             Self::Errors => Some("Check the backend, and run the command again".to_owned()),
             Self::Cpu => Some(format!("Lower {load_flag}, or use more cores")),
             Self::Generator => Some(format!("Lower {load_flag}, or use an idle machine")),
@@ -193,6 +202,10 @@ mod tests {
             (Evidence { lock_idle_share: 0.02, ..crowded() }, Some(Lock)),
             (idle(), Some(Lock)),
             (Evidence { is_polling: true, ..idle() }, Some(RetryDelay)),
+            (
+                Evidence { is_polling: true, has_retry_limit: true, ..idle() },
+                Some(RetryDelayOrLimit),
+            ),
             (Evidence { is_polling: true, lock_idle_share: 0.02, ..idle() }, Some(Lock)),
             (
                 Evidence { is_atomic_sql: true, lock_idle_share: f64::NAN, ..crowded() },

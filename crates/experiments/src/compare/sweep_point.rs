@@ -93,6 +93,7 @@ impl Point {
             lock_demand: held_share(load.rate.unwrap_or(f64::INFINITY)),
             lock_idle_share: median(&|it| it.traffic.lock_idle_share),
             is_polling: row.has_lock() && !is_woken && runs.iter().any(|it| it.traffic.retries > 0),
+            has_retry_limit: load.max_retries.is_some(),
             is_closed: load.rate.is_none(),
             cpu_share: median(&|it| it.traffic.usage.cpu_share),
             pool: pools.max_by(|one, other| one.1.total_cmp(&other.1)).unwrap_or_default(),
