@@ -96,6 +96,8 @@ pub struct Evidence {
     pub cpu_share: f64,
     /// The flag of the busiest pool, and its mean number of waiters.
     pub pool: (&'static str, f64),
+    /// Whether clients wait for their lock on a pooled connection.
+    pub waits_on_connection: bool,
     pub is_atomic_sql: bool,
     pub lag_mean_ms: f64,
     pub work_ms: f64,
@@ -111,7 +113,7 @@ impl Evidence {
     /// lock did not: with more connections, they would wait as long.
     pub fn full_pool(&self) -> Option<&'static str> {
         let (flag, waiters) = self.pool;
-        let is_lock_busy = self.lock_idle_share < IDLE_SHARE_MIN;
+        let is_lock_busy = self.waits_on_connection && self.lock_idle_share < IDLE_SHARE_MIN;
         (waiters >= 1.0 && !is_lock_busy).then_some(flag)
     }
 
@@ -119,10 +121,11 @@ impl Evidence {
     /// first. Mere contention comes last, because every other limit lengthens the holds.
     pub fn bottleneck(&self) -> Option<Bottleneck> {
         let is_pool_full = self.full_pool().is_some();
+        let is_lock_idle = self.lock_idle_share >= IDLE_SHARE_MIN;
         // Clients in a loop would buy more with a larger pool. Too high a rate stays too high.
         let is_lock_saturated = self.lock_demand >= 1.0
             && self.lock_utilisation >= 0.5
-            && !(self.is_closed && is_pool_full);
+            && !(self.is_closed && is_pool_full && is_lock_idle);
         let is_late = self.lag_p99_ms >= LAG_MIN_MS.max(self.latency_p99_ms / 2.0);
         let is_starved = self.lag_mean_ms >= MEAN_LAG_MIN_MS.max(self.work_ms / 4.0 / WAKEUPS);
         let pool = if self.is_atomic_sql { Bottleneck::PoolOrRow } else { Bottleneck::Pool };
@@ -139,7 +142,7 @@ impl Evidence {
             (is_late || is_starved, Bottleneck::Generator),
             (self.has_errors, Bottleneck::Errors),
             (is_pool_full, pool(self.pool.0)),
-            (self.is_polling && self.lock_idle_share >= IDLE_SHARE_MIN, retries),
+            (self.is_polling && is_lock_idle, retries),
             (self.contention >= 0.5, Bottleneck::Lock),
             (self.reached_max_in_flight, Bottleneck::MaxInFlight),
         ];
@@ -199,7 +202,11 @@ mod tests {
             (full(), Some(Lock)),
             (Evidence { is_polling: true, has_errors: true, ..full() }, Some(Lock)),
             (Evidence { is_closed: true, ..full() }, Some(Pool("--pool"))),
-            (Evidence { lock_idle_share: 0.02, ..crowded() }, Some(Lock)),
+            (
+                Evidence { lock_idle_share: 0.02, waits_on_connection: true, ..crowded() },
+                Some(Lock),
+            ),
+            (Evidence { lock_idle_share: 0.02, ..crowded() }, Some(Pool("--pool"))),
             (idle(), Some(Lock)),
             (Evidence { is_polling: true, ..idle() }, Some(RetryDelay)),
             (

@@ -6,6 +6,7 @@ use super::{
     load::Load,
     traffic,
 };
+use locklab_cli::waits_on_connection;
 use locklab_locks::{step::Step, wait::RetryPolicy};
 use locklab_report::summary::Summary;
 use locklab_shop::{
@@ -97,6 +98,7 @@ impl Point {
             is_closed: load.rate.is_none(),
             cpu_share: median(&|it| it.traffic.usage.cpu_share),
             pool: pools.max_by(|one, other| one.1.total_cmp(&other.1)).unwrap_or_default(),
+            waits_on_connection: waits_on_connection(cell.lock),
             is_atomic_sql: row.steps.contains(&Step::Take) && row.store != Store::Redis,
             lag_mean_ms,
             work_ms,

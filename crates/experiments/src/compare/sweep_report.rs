@@ -2,6 +2,7 @@
 
 use super::{
     benchmark_run::Sample,
+    bottleneck::Bottleneck,
     capacity, checks,
     holds::Holds,
     load::{Cell, Load},
@@ -100,7 +101,9 @@ fn note(axis: Axis, point: &Point) -> String {
         .full_pool
         .map(|flag| format!("the connection pool was full. A larger {flag} may help"));
     let utilisation = percent(point.utilisation);
-    let bound = point.is_p99_a_lower_bound().then(|| match point.is_overloaded() {
+    // A wait for a connection can lengthen the holds, so they show no limit of the lock.
+    let is_pool = matches!(point.bottleneck, Some(Bottleneck::Pool(_)));
+    let bound = (point.is_p99_a_lower_bound() && !(is_pool && point.is_overloaded())).then(|| match point.is_overloaded() {
         true => format!("the load is {utilisation} of the physical limit, so p99 is a lower bound"),
         false => format!(
             "the utilisation is {utilisation}, so p99 is a lower bound. A longer --duration helps"
