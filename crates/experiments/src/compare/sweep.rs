@@ -11,7 +11,8 @@ use locklab_shop::{measure::clock::millis, product::Product, strategy_key::Strat
 
 /// How many purchases the runs of one value should have in all, so that ten are above the p99.
 const PURCHASES_FOR_P99: f64 = 1_000.0;
-/// A run should last this many times the work, or a queue that is still filling looks overloaded.
+/// A run should last this many times the work and the retry delay, or a queue that is still filling
+/// looks overloaded.
 const WORKS_PER_RUN: f64 = 200.0;
 /// The shortest and the longest default duration, in seconds.
 const DURATIONS: [f64; 2] = [4.0, 20.0];
@@ -178,7 +179,8 @@ pub fn default_duration(load: &Load, runs: u32) -> Duration {
     let work = load.tail.map_or(load.work, |it| it.weighted_mean).as_secs_f64();
     // Clients in a loop take turns at a lock.
     let interval = load.rate.map_or(work, f64::recip);
-    let seconds = (PURCHASES_FOR_P99 * interval / f64::from(runs)).max(WORKS_PER_RUN * work);
+    let slowest = if load.rate.is_some() { work.max(load.base.as_secs_f64()) } else { work };
+    let seconds = (PURCHASES_FOR_P99 * interval / f64::from(runs)).max(WORKS_PER_RUN * slowest);
     let max = match load.tail {
         Some(_) => HOLDS_DURATION_MAX.min((ARRIVALS_MAX as f64 * interval).floor()),
         None => DURATIONS[1],
@@ -220,5 +222,7 @@ mod tests {
             let load = Load { rate, work: Duration::from_millis(work_ms), ..Load::EXAMPLE };
             assert_eq!(default_duration(&load, runs), Duration::from_secs(seconds), "{load:?}");
         }
+        let polling = Load { rate: Some(800.0), base: Duration::from_millis(50), ..Load::EXAMPLE };
+        assert_eq!(default_duration(&polling, 3), Duration::from_secs(10));
     }
 }
