@@ -79,10 +79,10 @@ impl<'a> LockRequest<'a> {
     /// Makes one attempt. With `limit`, waits in the backend's queue. After `Ok(None)`, the order
     /// may retry.
     pub async fn attempt(&self, limit: Option<WaitLimit<'_>>) -> Result<Option<NewLease>, Failure> {
-        let mut admitted = self.admit(limit).await?;
+        let admitted = self.admit(limit).await?;
         let (generation, is_generation_reused) = self.generation().await?;
         let requested_at = Instant::now();
-        let Some(lease) = self.request(&generation, admitted.as_deref_mut(), limit).await? else {
+        let Some(lease) = self.request(&generation, admitted, &limit).await? else {
             self.keep_for_retry(generation);
             return Ok(None);
         };
@@ -129,35 +129,36 @@ impl<'a> LockRequest<'a> {
         self.last_attempt.lock().generation = may_start_over.then_some(generation);
     }
 
-    /// Requests the lease from the lock service. With `limit`, waits in its queue.
+    /// Requests the lease from the lock service. With `limit`, waits in its queue. The arguments
+    /// are pointers, because they add to the future of every purchase.
     async fn request(
         &self,
         generation: &Generation,
-        admitted: Option<&mut Admitted<'_>>,
-        limit: Option<WaitLimit<'_>>,
+        mut admitted: Option<Box<Admitted<'_>>>,
+        limit: &Option<WaitLimit<'_>>,
     ) -> Result<Option<Box<Lease>>, Failure> {
         let LockedPurchase { order, manager, observer, .. } = *self.purchase;
         let scoped = lock_scope::scoped(manager, order.strategy, generation.lineage());
         let manager = scoped.as_deref().unwrap_or(manager);
-        let is_self_limited = self.is_self_limited(limit);
+        let is_self_limited = self.is_self_limited(*limit);
         // An attempt that does not queue returns its connection at once.
         let queue_observer = is_self_limited.then_some(observer);
         let on_connected = move || queue_observer.map_or((), WaitObserver::set_connected);
-        let mut permit = admitted.and_then(|admitted| admitted.permit.take());
         loop {
             // An attempt that has a permit must not wait, so it joins the queue in a second pass.
-            let may_queue = permit.is_none();
+            let may_queue = admitted.as_ref().is_none_or(|it| it.permit.is_none());
             let queue_limit = limit.filter(|_| may_queue);
             let acquired = manager
                 .attempt_observed(self.name, &self.options, self.group, queue_limit, &on_connected)
                 .await;
-            if let (Some(permit), Ok(_)) = (permit.take(), &acquired) {
+            let permit = admitted.as_mut().and_then(|it| it.permit.take());
+            if let (Some(permit), Ok(_)) = (permit, &acquired) {
                 permit.replied();
             }
             if !matches!(acquired, Ok(Acquired::Busy | Acquired::Outvoted { .. })) {
                 return self.record(acquired);
             }
-            if queue_limit.is_some_and(|limit| limit.gone.is_cancelled()) {
+            if may_queue && limit.is_some_and(|limit| limit.gone.is_cancelled()) {
                 // A disconnect has ended the wait, which says nothing about the lock.
                 return Ok(None);
             }
@@ -166,7 +167,7 @@ impl<'a> LockRequest<'a> {
                 self.record(acquired)?;
                 return Err(self.purchase.product_queue_timeout());
             }
-            observer.set_contended();
+            self.purchase.observer.set_contended();
             let can_wait =
                 |limit: WaitLimit<'_>| Instant::now() < limit.until && !limit.gone.is_cancelled();
             if may_queue || !limit.is_some_and(can_wait) {
