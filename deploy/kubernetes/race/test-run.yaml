@@ -100,6 +100,7 @@ spec:
                   - {key: products.js, path: lib/products.js}
                   - {key: race-load.js, path: lib/race-load.js}
                   - {key: race-summary.js, path: lib/race-summary.js}
+                  - {key: race-work.js, path: lib/race-work.js}
                   - {key: response-bodies.js, path: lib/response-bodies.js}
                   - {key: run.js, path: lib/run.js}
                   - {key: sale-rule.js, path: lib/sale-rule.js}
@@ -111,6 +112,8 @@ spec:
                   - {key: strategies.js, path: lib/strategies.js}
                   - {key: summary.js, path: lib/summary.js}
                   - {key: text.js, path: lib/text.js}
+                  - {key: untested.js, path: lib/untested.js}
+                  - {key: variable-names.js, path: lib/variable-names.js}
                   - {key: verdicts.js, path: lib/verdicts.js}
                   - {key: winner.js, path: lib/winner.js}
   # The pod that starts the runners.
