@@ -46,8 +46,8 @@ pub struct HeldLease<'a> {
     next_ns: Option<u64>,
     /// When the order last read or wrote under the lease.
     used_ns: u64,
-    /// The order's last read that a write followed. A holder checks its connection between the two.
-    connected_ns: u64,
+    /// When the order last wrote under the lease, or else its grant.
+    written_ns: u64,
     /// The last event of the order under this lease.
     last_ns: u64,
 }
@@ -100,10 +100,9 @@ fn lease<'a>(traced: &TracedEvent<'a>, rest: &[TracedEvent<'a>]) -> Option<HeldL
         forced_ns: None,
         next_ns: None,
         used_ns: traced.event.at_ns,
-        connected_ns: traced.event.at_ns,
+        written_ns: traced.event.at_ns,
         last_ns: traced.event.at_ns,
     };
-    let mut read_ns = traced.event.at_ns;
     for TracedEvent { event: Event { at_ns, kind }, store_clock, .. } in rest {
         match kind {
             EventKind::Granted { since_ns, .. } => {
@@ -121,8 +120,8 @@ fn lease<'a>(traced: &TracedEvent<'a>, rest: &[TracedEvent<'a>]) -> Option<HeldL
                 lease.released = Some(Released { since_ns, at_ns, how });
                 lease.until_ns = until_ns.or(lease.until_ns);
             }
-            EventKind::Read { .. } => (lease.used_ns, read_ns) = (*at_ns, *at_ns),
-            EventKind::Written { .. } => (lease.used_ns, lease.connected_ns) = (*at_ns, read_ns),
+            EventKind::Read { .. } => lease.used_ns = *at_ns,
+            EventKind::Written { .. } => (lease.used_ns, lease.written_ns) = (*at_ns, *at_ns),
             _ => {}
         }
         lease.store_clock = lease.store_clock.zip(*store_clock).map(|(one, next)| one.or(next));
@@ -153,8 +152,9 @@ impl HeldLease<'_> {
             // A connection that was there to release the lock has held it until then.
             Some("released") => None,
             Some(HANDED_OVER) => self.until_ns,
-            // Any other may have ended unnoticed, as when a reset ends the session of a cart.
-            _ => Some(self.connected_ns),
+            // Any other may have ended unnoticed, as when a reset ends the session of a cart. If
+            // its holder still wrote, as after a failover, the database has lost a lock in use.
+            _ => Some(self.written_ns.min(self.until_ns.unwrap_or(u64::MAX))),
         };
         let ends = [released, until, self.next_ns, self.forced_ns];
         ends.into_iter().flatten().min().unwrap_or(self.used_ns)

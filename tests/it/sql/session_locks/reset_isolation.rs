@@ -166,7 +166,7 @@ async fn reset_of_a_carts_product_is_no_double_grant_of_another() {
         let lock = admin.lock;
         let server = admin.backends.server(&[]);
         let cart = json!({ "items": [{ "product": "p" }, { "product": "q" }] });
-        for step in ["read", "work"] {
+        for (step, outcome) in [("read", "lost"), ("work", "lost"), ("write", "conflict")] {
             server.reset_for(lock, "p", 9).await;
             server.reset_for(lock, "q", 9).await;
             let path = format!("/purchase?lock={lock}&ttl=60s&{}", hold_at(step));
@@ -178,7 +178,7 @@ async fn reset_of_a_carts_product_is_no_double_grant_of_another() {
                 server.end_pauses();
             };
             let (reply, ()) = tokio::join!(server.post_json(&path, &cart), reset_and_buy);
-            reply.assert_outcome("lost");
+            reply.assert_outcome(outcome);
             let audit = server.audit_for(lock, "q").await;
             assert_sold(&audit, 1);
             let overlaps = ["grants", "beliefs"].map(|kind| &audit["overlaps"][kind]);
