@@ -34,7 +34,7 @@ fn cap_below_base(run: &Workload<'_>) -> Option<String> {
     })
 }
 
-/// Nobody means to send a rate, or to inject faults, for less than a second.
+/// A load or fault duration below one second is probably a mistake.
 fn duration_without_unit(text: &str, run: &Workload<'_>) -> Option<String> {
     let is_long_run = run.command == "nemesis" || is_typed(run.matches, "rate");
     let is_short = run.values("duration").any(|it: Duration| it < Duration::from_secs(1));
