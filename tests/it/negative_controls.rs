@@ -235,15 +235,6 @@ fn every_script_scenario_and_race_has_a_control() {
 }
 
 #[tokio::test]
-async fn the_first_race_passes_no_broken_lock() {
-    assert_no_pass(|_, line, lock, overlap| {
-        line == "oversell-test.js VUS=4"
-            && matches!((lock, overlap), (Mutex, Forced) | (AlwaysGrants, Prevented))
-    })
-    .await;
-}
-
-#[tokio::test]
 async fn a_crash_passes_no_broken_lock() {
     assert_no_pass(|_, line, lock, _| line == "crash" && lock == Mutex).await;
 }
@@ -251,13 +242,27 @@ async fn a_crash_passes_no_broken_lock() {
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
-async fn no_script_passes_a_broken_lock() {
-    assert_no_pass(|runner, _, _, _| runner == Script).await;
-}
-
-#[tokio::test]
-#[ignore = "slow"]
-#[cfg(feature = "slow-tests")]
 async fn no_scenario_or_race_passes_a_broken_lock() {
     assert_no_pass(|runner, _, _, _| runner != Script).await;
+}
+
+/// These need k6, and `make test` skips them by this name where it is missing.
+mod load_tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn the_first_race_passes_no_broken_lock() {
+        assert_no_pass(|_, line, lock, overlap| {
+            line == "oversell-test.js VUS=4"
+                && matches!((lock, overlap), (Mutex, Forced) | (AlwaysGrants, Prevented))
+        })
+        .await;
+    }
+
+    #[tokio::test]
+    #[ignore = "slow"]
+    #[cfg(feature = "slow-tests")]
+    async fn no_script_passes_a_broken_lock() {
+        assert_no_pass(|runner, _, _, _| runner == Script).await;
+    }
 }

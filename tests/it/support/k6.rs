@@ -1,6 +1,6 @@
 //! Runs the k6 scripts, and reads their results. The caller reserves a core.
 
-use std::{path::Path, process::Stdio};
+use std::{path::Path, process::Stdio, thread};
 
 use nix::{
     sys::signal::{self, Signal},
@@ -17,6 +17,9 @@ pub const THRESHOLD_CROSSED: i32 = 99;
 
 /// k6's exit code for a script that rejected its variables.
 pub const SCRIPT_EXCEPTION: i32 = 107;
+
+const K6_MISSING: &str =
+    "the tests need k6 on PATH: see https://k6.io, or run scripts/k6 and `make test`";
 
 /// k6's exit code for a run that the script aborted.
 pub const ABORTED: i32 = 108;
@@ -96,14 +99,26 @@ pub async fn k6(url: &str, script: &str, arguments: &[&str]) -> Run {
 
 /// The options that a script has by default.
 pub async fn inspect(script: &str) -> Value {
+    let mut command = k6_command();
+    command.arg("inspect").arg(format!("{ROOT}/load-tests/{script}"));
+    let output = command.output().await.expect(K6_MISSING);
+    serde_json::from_slice(&output.stdout).unwrap()
+}
+
+/// k6 with an empty environment, which it would read as script variables.
+///
+/// `scripts/test` knows the tests that need k6 by their names. Any other would fail only where k6
+/// is missing, so it fails here instead.
+fn k6_command() -> Command {
+    let thread = thread::current();
+    if let Some(test) = thread.name().filter(|name| name.contains("::")) {
+        let is_known =
+            ["load_tests::", "dashboards_show_data::"].iter().any(|it| test.contains(it));
+        assert!(is_known, "{test} runs k6, so move it into a module named `load_tests`");
+    }
     let mut command = Command::new("k6");
     command.env_clear().env("PATH", std::env::var_os("PATH").unwrap_or_default());
-    command.arg("inspect").arg(format!("{ROOT}/load-tests/{script}"));
-    let output = command
-        .output()
-        .await
-        .expect("the tests need k6 on PATH: see https://k6.io, or run scripts/k6 and `make test`");
-    serde_json::from_slice(&output.stdout).unwrap()
+    command
 }
 
 /// A k6 run in progress.
@@ -115,9 +130,7 @@ pub struct Running {
 impl Running {
     pub fn start(url: &str, script: &str, arguments: &[&str]) -> Self {
         let folder = TempDir::new().unwrap();
-        let mut command = Command::new("k6");
-        // k6 reads the environment as script variables. Usage reports are off, too.
-        command.env_clear().env("PATH", std::env::var_os("PATH").unwrap_or_default());
+        let mut command = k6_command();
         command.env("K6_NO_USAGE_REPORT", "true");
         // Less garbage collection, which saves CPU time.
         command.env("GOGC", "400");
@@ -136,9 +149,7 @@ impl Running {
         }
         command.arg(Path::new(ROOT).join("load-tests").join(script));
         command.stdout(Stdio::piped()).stderr(Stdio::piped()).kill_on_drop(true);
-        let child = command.spawn().expect(
-            "the tests need k6 on PATH: see https://k6.io, or run scripts/k6 and `make test`",
-        );
+        let child = command.spawn().expect(K6_MISSING);
         Self { child, folder }
     }
 
