@@ -59,14 +59,13 @@ impl Display for Table {
                     |&column: &usize| row.get(column).map_or_else(String::new, |it| clean(it));
                 table.add_row(columns.iter().map(cell));
             }
+            let minimums = self.minimum_widths(&columns, width);
+            for (shown, minimum) in table.column_iter_mut().zip(minimums) {
+                let padded = Width::Fixed(minimum as u16 + 1);
+                shown.set_constraint(ColumnConstraint::LowerBoundary(padded));
+            }
             for (shown, &column) in table.column_iter_mut().zip(&columns) {
                 shown.set_padding((0, 1));
-                if column == 0 {
-                    // Other cells wrap before the name of a row is broken.
-                    let name = self.word_width(0).min(width / 3) + 1;
-                    shown
-                        .set_constraint(ColumnConstraint::LowerBoundary(Width::Fixed(name as u16)));
-                }
                 if self.has_numbers(column) {
                     shown.set_cell_alignment(CellAlignment::Right);
                 }
@@ -99,6 +98,22 @@ impl Table {
             column_groups.push(vec![0]);
         }
         column_groups
+    }
+
+    /// The minimum widths of the first columns of a group. Other cells wrap before the name of a row
+    /// is broken, and before a figure with its range is, as long as their words still fit.
+    fn minimum_widths(&self, group: &[usize], line: usize) -> Vec<usize> {
+        let words = Vec::from_iter(group.iter().map(|&column| self.word_width(column)));
+        let figure = |&column: &usize| {
+            let cells = self.rows.iter().filter_map(|row| row.get(column));
+            let widest = cells.map(|it| it.chars().count()).max().unwrap_or(0);
+            if self.has_numbers(column) && widest <= WORD_MAX { widest } else { 0 }
+        };
+        let whole = Vec::from_iter(
+            group.iter().map(figure).zip(&words).map(|(figure, word)| figure.max(*word)),
+        );
+        let fits = INDENT + whole.iter().map(|width| width + GAP).sum::<usize>() <= line;
+        if fits && whole != words { whole } else { vec![words[0].min(line / 3)] }
     }
 
     /// The width that a column needs for its longest word.
@@ -193,6 +208,18 @@ mod tests {
         let text =
             Table::new("", &columns, vec![row.split('|').map(str::to_owned).collect()]).to_string();
         assert!(text.contains("postgres-optimistic") && text.contains("generator"), "{text}");
+    }
+
+    #[test]
+    fn figures_stay_whole_while_other_cells_can_wrap() {
+        let columns = ["strategy", "retry", "copes with", "p99 ms", "breaks at", "cause"];
+        for cause in ["the retry delay", "a connection pool, or a hot row"] {
+            let row = ["safe-postgres", "fixed", "200", "830 (813 to 950)", "400", cause];
+            let text = Table::new("", &columns, vec![row.map(str::to_owned).into()]).to_string();
+            let mut kept = cause.split(' ').chain(["830 (813 to 950)"]);
+            assert!(kept.all(|it| text.contains(it)), "{text}");
+            assert!(text.lines().all(|line| line.chars().count() <= WIDTH), "{text}");
+        }
     }
 
     #[test]
