@@ -100,16 +100,24 @@ fn note(axis: Axis, point: &Point) -> String {
     let pool = point
         .full_pool
         .map(|flag| format!("the connection pool was full. A larger {flag} may help"));
+    Vec::from_iter(pool.into_iter().chain(lower_bound_note(point)).map(at)).join(". ")
+}
+
+/// Why the p99 is only a lower bound.
+fn lower_bound_note(point: &Point) -> Option<String> {
     let utilisation = percent(point.utilisation);
-    // A wait for a connection can lengthen the holds, so they show no limit of the lock.
-    let is_pool = matches!(point.bottleneck, Some(Bottleneck::Pool(_)));
-    let bound = (point.is_p99_a_lower_bound() && !(is_pool && point.is_overloaded())).then(|| match point.is_overloaded() {
-        true => format!("the load is {utilisation} of the physical limit, so p99 is a lower bound"),
-        false => format!(
+    if point.is_overloaded() {
+        // A wait for a connection can lengthen the holds, so they show no limit of the lock.
+        let is_pool = matches!(point.bottleneck, Some(Bottleneck::Pool(_)));
+        return (!is_pool).then(|| {
+            format!("the load is {utilisation} of the physical limit, so p99 is a lower bound")
+        });
+    }
+    point.is_p99_a_lower_bound().then(|| {
+        format!(
             "the utilisation is {utilisation}, so p99 is a lower bound. A longer --duration helps"
-        ),
-    });
-    Vec::from_iter(pool.into_iter().chain(bound).map(at)).join(". ")
+        )
+    })
 }
 
 fn table(axis: Axis, all: &[Series]) -> Table {

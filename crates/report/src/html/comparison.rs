@@ -72,8 +72,8 @@ fn has_range(points: &[(f64, f64)]) -> bool {
     points.windows(2).any(|pair| pair[0].0 == pair[1].0 && pair[0].1 != pair[1].1)
 }
 
-/// Draws the rows of strategy, retry policy, throughput, p99 latency and failures as bars. Strategies that
-/// can oversell, or did, are apart from the others: their speed is no merit.
+/// Draws the rows of strategy, retry policy, throughput, p99 latency and failures as bars.
+/// Strategies that can oversell, or did, are apart from the others: their speed is no merit.
 fn ranking(report: &Report, table: &Table) -> Markup {
     let failure = |name: &str| -> Option<LockOutcome> {
         let outcomes = report.parts.iter().filter_map(|part| part.locks.get(name));
