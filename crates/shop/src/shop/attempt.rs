@@ -102,12 +102,13 @@ impl<'a> LockRequest<'a> {
         &self,
         limit: Option<WaitLimit<'_>>,
     ) -> Result<Option<Box<Admitted<'a>>>, Failure> {
-        let LockedPurchase { order, shop, .. } = *self.purchase;
+        let LockedPurchase { order, shop, observer, .. } = *self.purchase;
         if self.is_self_limited(limit) || !attempt_limit::applies_to(order.strategy) {
             return Ok(None);
         }
         let queue = limit.map(|_| self.name);
-        let admit = shop.attempt_limits[order.strategy].admit(order, queue, self.until);
+        let attempt_limit = &shop.attempt_limits[order.strategy];
+        let admit = attempt_limit.admit(order, queue, self.until, observer.is_contended());
         // Boxed, so that other purchases need no room for it.
         let admitted = Box::pin(admit).await.map_err(failed_at(Step::Acquire))?;
         admitted.map(Some).ok_or_else(|| self.purchase.product_queue_timeout())

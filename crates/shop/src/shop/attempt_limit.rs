@@ -88,7 +88,8 @@ impl Default for AttemptLimit {
 
 impl AttemptLimit {
     /// Waits in FIFO order until an attempt of `order` may be sent. `queue` names the lock, if the
-    /// attempt may wait in the backend's queue. `None`: the order gave up behind others that do.
+    /// attempt may wait in the backend's queue. `None`: the order gave up behind others that do, or
+    /// before a retry, which it needs only because it `has_met_holder`.
     ///
     /// # Errors
     /// There was no capacity until `until`, or until the client disconnected.
@@ -100,6 +101,7 @@ impl AttemptLimit {
         order: &ExtendedOrder<'_>,
         queue: Option<&Name>,
         until: Instant,
+        has_met_holder: bool,
     ) -> Result<Option<Box<Admitted<'_>>>, BackendError> {
         let gone = &order.patience.gone;
         let mut place = None;
@@ -115,6 +117,9 @@ impl AttemptLimit {
         }
         let permit = time::timeout_at(until.max(Instant::now() + WAIT_MIN), self.acquire());
         let Some(Ok(permit)) = gone.run_until_cancelled(permit).await else {
+            if has_met_holder {
+                return Ok(None);
+            }
             let reason =
                 "too many lock requests are queued. Use fewer clients, or send a longer `wait`";
             return Err(BackendError::no_capacity(order.strategy.backend_name(), reason));
@@ -261,7 +266,7 @@ mod tests {
         let order = ExtendedOrder::from(&order);
         let [hot, other]: [Name; 2] = ["hot", "other"].map(|name| name.parse().unwrap());
         let until = Instant::now() + WAIT_MIN;
-        let admit = |name| limit.admit(&order, name, until);
+        let admit = |name| limit.admit(&order, name, until, false);
         let mut queued = Vec::new();
         while let Some(mut admitted) = admit(Some(&hot)).await.unwrap() {
             admitted.permit.take().unwrap().replied();
@@ -272,5 +277,15 @@ mod tests {
 
         let _permits = join_all((0..LIMIT_MIN).map(|_| limit.acquire())).await;
         assert!(admit(None).await.is_err_and(|error| error.is_no_capacity()));
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn limit_is_not_blamed_for_a_held_lock() {
+        let limit = AttemptLimit::default();
+        let order = Order::of(StrategyId::Redlock, Name::default());
+        let order = ExtendedOrder::from(&order);
+        let _permits = join_all((0..LIMIT_MIN).map(|_| limit.acquire())).await;
+        let retry = limit.admit(&order, None, Instant::now(), true).await;
+        assert!(retry.is_ok_and(|admitted| admitted.is_none()));
     }
 }
