@@ -14,6 +14,8 @@ use super::{
 
 /// Words that are longer than this may be broken, in characters.
 const WORD_MAX: usize = 24;
+/// A longer cell is a sentence, which is unreadable with one word in each line.
+const PHRASE_MAX: usize = 48;
 
 /// A table of figures or words. With the columns `A` and `B`, it is drawn as a schedule: each row
 /// has a statement of one of two clients, or a remark that begins with `-- `.
@@ -81,7 +83,10 @@ impl Display for Table {
 impl Table {
     /// Divides the columns into groups that fit, each beginning with the names of the rows.
     fn column_groups(&self, line: usize) -> Vec<Vec<usize>> {
-        let width = |column: usize| self.word_width(column) + GAP;
+        let width = |column: usize| match column > 0 && self.cell_width(column) > PHRASE_MAX {
+            true => WORD_MAX + GAP,
+            false => self.word_width(column) + GAP,
+        };
         let mut column_groups: Vec<Vec<usize>> = Vec::new();
         let mut room = 0;
         for column in (1..self.columns.len()).filter(|it| self.is_shown(*it)) {
@@ -105,8 +110,7 @@ impl Table {
     fn minimum_widths(&self, group: &[usize], line: usize) -> Vec<usize> {
         let words = Vec::from_iter(group.iter().map(|&column| self.word_width(column)));
         let figure = |&column: &usize| {
-            let cells = self.rows.iter().filter_map(|row| row.get(column));
-            let widest = cells.map(|it| it.chars().count()).max().unwrap_or(0);
+            let widest = self.cell_width(column);
             if self.has_numbers(column) && widest <= WORD_MAX { widest } else { 0 }
         };
         let whole = Vec::from_iter(
@@ -114,6 +118,12 @@ impl Table {
         );
         let fits = INDENT + whole.iter().map(|width| width + GAP).sum::<usize>() <= line;
         if fits && whole != words { whole } else { vec![words[0].min(line / 3)] }
+    }
+
+    /// The width of a column's longest cell.
+    fn cell_width(&self, column: usize) -> usize {
+        let cells = self.rows.iter().filter_map(|row| row.get(column));
+        cells.map(|it| it.chars().count()).max().unwrap_or(0)
     }
 
     /// The width that a column needs for its longest word.
@@ -220,6 +230,16 @@ mod tests {
             assert!(kept.all(|it| text.contains(it)), "{text}");
             assert!(text.lines().all(|line| line.chars().count() <= WIDTH), "{text}");
         }
+    }
+
+    #[test]
+    fn a_sentence_goes_below_the_figures_that_leave_it_no_room() {
+        let columns = "strategy|retry|rate|sold/s|failed|contention|p50 ms|p99 ms|note";
+        let note = "At 200/s, the utilisation is 100%, so p99 is a lower bound";
+        let row = ["optimistic", "fixed", "200", "143", "0%", "74%", "173", "1205", note];
+        let columns = Vec::from_iter(columns.split('|'));
+        let text = Table::new("", &columns, vec![row.map(str::to_owned).into()]).to_string();
+        assert!(text.contains("contention") && text.contains(note), "{text}");
     }
 
     #[test]
