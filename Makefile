@@ -189,7 +189,7 @@ fuzz: install-build ## fuzz the input parsers. FOR sets the seconds for each
 # The build that is published.
 DIST := cargo build --quiet --profile dist --locked --package locklab
 
-docs: install-backends install-browser install-check ## rerun the commands shown in docs/, and update their output
+docs: install-backends install-browser install-check install-examples ## rerun the commands shown in docs/, and update their output
 	$(DIST)
 	LOCKLAB_DOCS=$(CURDIR)/target/dist/locklab RUST_TEST_THREADS=1 cargo test --quiet --locked --features slow-tests --test it --test checkers -- --include-ignored docs::
 
