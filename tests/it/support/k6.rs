@@ -18,11 +18,11 @@ pub const THRESHOLD_CROSSED: i32 = 99;
 /// k6's exit code for a script that rejected its variables.
 pub const SCRIPT_EXCEPTION: i32 = 107;
 
-const K6_MISSING: &str =
-    "the tests need k6 on PATH: see https://k6.io, or run scripts/k6 and `make test`";
-
 /// k6's exit code for a run that the script aborted.
 pub const ABORTED: i32 = 108;
+
+const K6_MISSING: &str =
+    "the tests need k6 on PATH: see https://k6.io, or run scripts/k6 and `make test`";
 
 /// What a shell may set for every script that runs in it.
 pub const SHELL: &[&str] = &[
