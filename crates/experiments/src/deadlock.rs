@@ -99,6 +99,10 @@ pub async fn run(context: &RunContext, args: &DeadlockArgs) -> Result<Report, Sc
             }
             let entries = runs.iter().flat_map(|run: &Run| &run.entries);
             let elapsed = entries.map(|entry| entry.duration_ms).collect();
+            part.measure("purchase latency, including timeouts", "ms", elapsed);
+            let slowest = runs.iter().filter_map(|run| {
+                run.entries.iter().map(|entry| entry.duration_ms).reduce(f64::max)
+            });
             let lesson = match DeadlockBreaker::of(lock) {
                 DeadlockBreaker::Lease if !args.mitigate => "deadlocked, and finished after {}",
                 DeadlockBreaker::Database if !args.mitigate => {
@@ -106,7 +110,7 @@ pub async fn run(context: &RunContext, args: &DeadlockArgs) -> Result<Report, Sc
                 }
                 _ => "no deadlock, finished in {}",
             };
-            part.waited("purchase latency, including timeouts", lesson, elapsed);
+            part.waited("latency of the slowest purchase", lesson, slowest.collect());
             (part, runs)
         })
         .await

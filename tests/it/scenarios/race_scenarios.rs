@@ -330,6 +330,20 @@ async fn opposite_lock_order_deadlocks_and_sorted_does_not() {
     assert!(usage_error(&["deadlock", "--lock=queue"]).contains("postgres-row"));
 }
 
+/// The buyers take turns, so their median latency is well before the end of the race.
+#[tokio::test]
+async fn deadlock_finishes_with_its_slowest_purchase() {
+    let (command, _servers) = prepared(&["deadlock", "--mitigate", "--ttl=30s"]).await;
+    let printed = text(&output(command).await.stdout);
+    let number_after = |text: &str, words: &str| -> f64 {
+        let (_, rest) = text.split_once(words).unwrap_or_else(|| panic!("{words}: {printed}"));
+        rest.split([' ', ',']).next().unwrap().parse().unwrap()
+    };
+    let (_, latencies) = printed.split_once("purchase latency").expect(&printed);
+    let slowest = number_after(latencies, " to ");
+    assert!((number_after(&printed, "finished in ") - slowest).abs() < 1.0, "{printed}");
+}
+
 /// A holder that is killed keeps others out until its lease is over, unless its server sees it go.
 #[tokio::test]
 #[ignore = "slow"]
