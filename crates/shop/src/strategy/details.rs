@@ -200,7 +200,7 @@ pub fn of(strategy: StrategyId) -> Details {
             ],
             // Those of `postgres-advisory`, and COMMIT.
             round_trips: 7,
-            round_trips_needed: 5,
+            round_trips_needed: 4,
         },
         StrategyId::Layered => Details {
             title: "Redis lock plus row lock",

@@ -47,5 +47,5 @@ pub(super) fn definition() -> Definition {
             RELEASE,
         ])
         // Generation, lock, read, write, COMMIT, unlock.
-        .round_trips(6, 5)
+        .round_trips(6, 4)
 }
