@@ -4,5 +4,4 @@
 mod flag_warnings;
 mod help;
 mod messages;
-mod public_api;
-mod stable_interface;
+mod report_ids;

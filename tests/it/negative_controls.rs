@@ -5,6 +5,7 @@ mod sequencer;
 
 use std::{collections::BTreeSet, fs};
 
+use locklab_cli::Cli;
 use serde_json::Value;
 
 use self::{
@@ -219,9 +220,10 @@ fn every_script_scenario_and_race_has_a_control() {
     let files = fs::read_dir(format!("{ROOT}/load-tests")).unwrap();
     let files = files.map(|it| it.unwrap().file_name().into_string().unwrap());
     let scripts = files.filter(|it| it.ends_with(".js")).map(|it| (Script, it));
-    let flags = fs::read_to_string(format!("{ROOT}/tests/promises.txt")).unwrap();
-    let scenarios = flags.lines().filter_map(|it| it.strip_prefix("flag ")?.split_once(" --lock "));
-    let scenarios = scenarios.map(|(name, _)| (Scenario, name.to_owned()));
+    let commands = Cli::command_line();
+    let has_lock = |it: &&clap::Command| it.get_arguments().any(|it| it.get_long() == Some("lock"));
+    let scenarios = commands.get_subcommands().filter(has_lock);
+    let scenarios = scenarios.map(|it| (Scenario, it.get_name().to_owned()));
     let parameters = list(&Contract::get().description["paths"]["/races"]["post"], "parameters");
     let lesson = parameters.iter().find(|it| it["name"] == "lesson").unwrap();
     let races =
