@@ -57,9 +57,12 @@ pub fn run() -> ExitCode {
     };
 
     let invocation = Invocation::new(cli.command.as_ref(), &matches);
-    if let Invocation::CheckApp(args) = invocation
-        && let Err(code) = check_app::isolate(args)
-    {
+    let isolated = match invocation {
+        Invocation::Check(args) => check::isolate(args),
+        Invocation::CheckApp(args) => check_app::isolate(args),
+        _ => Ok(()),
+    };
+    if let Err(code) = isolated {
         return code.into();
     }
     let runtime =

@@ -2,6 +2,7 @@
 
 mod docs;
 mod examples;
+mod isolation;
 mod kinds;
 mod limit_trials;
 mod misbehaving_workers;

@@ -60,8 +60,8 @@ const USED: [(&str, &[&str]); 22] = [
         mysql-pool-size concurrency how part purchases restart-delay runs ttl via"]),
     ("nemesis", &[REPORT, FAULTS, SERVERS, "history queue-max redis-replicas-acked \
         mysql-pool-size concurrency duration fault lock rate seed"]),
-    ("check", &[REPORT, "log log-format workers budget example holders jobs junit once only \
-        patience rate require ttl"]),
+    ("check", &[REPORT, "log log-format workers allow-port budget example holders isolate jobs \
+        junit no-isolate once only patience rate require ttl"]),
     ("check-app", &[REPORT, "log log-format workers accept allow allow-port budget db db-server \
         details every-pair example files idempotent ignore init invariant isolate jobs junit \
         lockstep no-hooks no-isolate only patience prepare record record-port redis-port replay \

@@ -34,7 +34,6 @@ mod waits;
 
 use clap::ValueEnum;
 use futures_util::{TryFutureExt, future::LocalBoxFuture};
-use locklab_report::Report;
 use serde::{Deserialize, Serialize, de::Error};
 use strum::VariantArray;
 use tokio_util::sync::CancellationToken;
@@ -43,17 +42,13 @@ use self::{
     diagnosis::anomalies::Anomaly,
     judge::{gap::Gap, tolerances::Excuse},
     model::verdict::Verdict,
-    project::settings::Isolation,
     search::saved_runs::SavedCheck,
     stages::with_outside_servers,
-    testbed::isolation::{self, failure::Failure},
 };
 #[doc(hidden)]
 pub use self::{
-    project::unused_options::unused_option_notices,
-    proxy::fuzzing,
-    testbed::environment::{is_ci, server_warning},
-    waits::missed_limit,
+    project::unused_options::unused_option_notices, proxy::fuzzing,
+    testbed::environment::server_warning, waits::missed_limit,
 };
 pub use self::{
     project::{
@@ -62,37 +57,11 @@ pub use self::{
     },
     report::document::AppReport,
     stages::Listener,
-    testbed::environment::dotenv_warning,
 };
 use crate::engine::inconclusive::Inconclusive;
 
-/// Isolates this process if the project asks for that. It must be called before [`check`], while
-/// the process has only one thread. Returns a warning if the check goes on without isolation.
-///
-/// # Errors
-/// Isolation is required, but unavailable. The text says why, for the user.
-pub fn isolate(project: &Project) -> Result<Option<String>, String> {
-    if project.isolation == Isolation::Off {
-        return Ok(None);
-    }
-    match isolation::enter() {
-        Ok(()) => Ok(None),
-        Err(Failure::Unavailable(cause)) if project.isolation == Isolation::Preferred => {
-            Ok(Some(format!("Your commands are not isolated, and can reach any server: {cause}.")))
-        }
-        Err(Failure::Unavailable(cause)) if project.redis_port.is_some() => Err(format!(
-            "cannot isolate your commands, which --redis-port needs: {cause}. Otherwise, make them \
-             use REDIS_URL, remove that option, and {}",
-            isolation::OPT_OUT
-        )),
-        Err(Failure::Unavailable(cause) | Failure::Incomplete(cause)) => Err(format!(
-            "cannot isolate your commands: {cause}. To run them without isolation, {}",
-            isolation::OPT_OUT
-        )),
-    }
-}
-
-/// Checks a project. If `stop` is cancelled, the report covers the schedules that were finished.
+/// Checks a project, after [`Project::isolation`] has been entered. If `stop` is cancelled, the
+/// report covers the schedules that were finished.
 ///
 /// This is meant to be all that its process does: at the end, it kills every child process that
 /// was started in the meantime.
@@ -106,31 +75,6 @@ pub fn check<'a>(
 ) -> LocalBoxFuture<'a, Result<AppReport, String>> {
     let masked = |error: Inconclusive| project.secrets.mask_message(&error.message());
     Box::pin(with_outside_servers(project, stop, listener).map_err(masked))
-}
-
-/// Like [`check`], from the flags to a plain report.
-///
-/// # Errors
-/// The application cannot be checked. The text says why, for the user.
-pub fn run<'a>(
-    args: &'a CheckAppArgs,
-    stop: &'a CancellationToken,
-    progress: &'a dyn Fn(String),
-) -> LocalBoxFuture<'a, Result<Report, String>> {
-    Box::pin(async move {
-        let listener = Listener { progress, notice: &|_| {}, preview: &|_| {} };
-        let project = Project::load(args)?;
-        if project.isolation == Isolation::Required && !isolation::is_active() {
-            return Err("isolation is required: call `isolate` first".to_owned());
-        }
-        check(&project, stop, &listener).await.map(Report::from)
-    })
-}
-
-/// The plain report on an application that cannot be checked.
-#[must_use]
-pub fn unchecked_report(args: &CheckAppArgs, reason: &str) -> Report {
-    report::document::unchecked(Project::load(args).ok().as_ref(), reason).into()
 }
 
 /// The report on the runs that `--save-runs` has written, for Locklab's own tests.

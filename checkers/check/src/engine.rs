@@ -1,9 +1,10 @@
-//! What both checkers run on: the scheduler, the user's processes, and the Redis protocol. It knows
-//! nothing about locks or databases.
+//! What both checkers run on: the scheduler, the user's processes and their isolation, and the Redis
+//! protocol. It knows nothing about locks or databases.
 
 pub(crate) mod calendar;
 pub(crate) mod flags;
 pub(crate) mod inconclusive;
+pub(crate) mod isolation;
 pub(crate) mod process_group;
 pub(crate) mod redis_command;
 pub(crate) mod redis_link;

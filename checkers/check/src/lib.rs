@@ -8,4 +8,7 @@ pub mod app;
 mod engine;
 mod lock;
 
-pub use self::lock::{CheckArgs, EXAMPLES, SEMAPHORE_EXAMPLES, run, unchecked_report};
+pub use self::{
+    engine::isolation::settings::{Isolation, Unavailable},
+    lock::{CheckArgs, EXAMPLES, SEMAPHORE_EXAMPLES, run, unchecked_report},
+};

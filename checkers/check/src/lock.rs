@@ -36,6 +36,7 @@ mod properties;
 mod quota;
 mod rate;
 mod redis_proxy;
+mod refusal_hints;
 mod report_card;
 mod runner;
 mod schedule_result;

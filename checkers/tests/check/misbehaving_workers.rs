@@ -28,7 +28,7 @@ async fn assert_refused(worker: &[String], reason: &str) {
 #[tokio::test]
 async fn uncheckable_worker_is_rejected_with_a_reason() {
     for (lock, reason) in [
-        ("no_lock", "uses another Redis"),
+        ("no_lock", "or another Redis"),
         ("key_has_period", "changes with the clock"),
         ("never_writes", "did not call $LOCKLAB/write"),
         ("reads_twice", "called /read twice"),

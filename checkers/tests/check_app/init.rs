@@ -2,7 +2,7 @@
 
 use crate::support::temp_project::TempProject;
 
-/// Returns what it printed. `expected` are the keys that it sets, except `isolate`.
+/// Returns what it printed. `expected` are the keys that it sets.
 async fn assert_keys(files: &[(&str, &str)], expected: &[&str]) -> String {
     let project = TempProject::new(files);
     let (code, output) = project.check("--init").await;
@@ -10,9 +10,7 @@ async fn assert_keys(files: &[(&str, &str)], expected: &[&str]) -> String {
     assert!(output.contains("press Enter: locklab check-app --record"), "{output}");
     let file = project.read("locklab.toml");
     let keys = file.lines().take_while(|line| !line.starts_with('['));
-    let mut keys: Vec<&str> =
-        keys.filter(|line| !line.is_empty() && !line.starts_with('#')).collect();
-    assert_eq!(keys.remove(1), "isolate = true");
+    let keys: Vec<&str> = keys.filter(|line| !line.is_empty() && !line.starts_with('#')).collect();
     assert_eq!(keys, expected, "{file}");
     let (code, error) = project.check("--only other").await;
     assert!(code == 64 && error.contains("only checkout"), "{error}");

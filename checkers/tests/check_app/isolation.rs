@@ -1,4 +1,4 @@
-//! `--isolate`, against listeners of the test's own.
+//! Isolation, against listeners of the test's own.
 
 use std::{
     fs::{self, Permissions},
@@ -37,12 +37,12 @@ async fn commands_reach_only_the_ports_that_are_allowed() {
     fs::set_permissions(folder.join("real"), Permissions::from_mode(0o777)).unwrap();
     let arguments = |flags: &str| format!("{flags} --setup 'python3 probe.py {port} real' -- true");
 
-    let mut commands = vec![check_app(&arguments("--isolate"))];
+    let mut commands = vec![check_app(&arguments(""))];
     if geteuid().is_root() {
         // That user may be unable to read the folder of the build.
         fs::copy(locklab(), folder.join("locklab")).unwrap();
         let user = User::from_name("nobody").unwrap().unwrap();
-        let mut command = shell(&format!("exec ./locklab check-app {}", arguments("--isolate")));
+        let mut command = shell(&format!("exec ./locklab check-app {}", arguments("")));
         command.uid(user.uid.as_raw()).gid(user.gid.as_raw()).env("PATH", "/usr/bin:/bin");
         commands.push(command);
     }
@@ -54,8 +54,8 @@ async fn commands_reach_only_the_ports_that_are_allowed() {
         assert_eq!(listener.accept().unwrap_err().kind(), ErrorKind::WouldBlock);
     }
     for (flags, expected) in [
-        (format!("--isolate --allow-port {port}"), "AF_INET reached AF_UNIX refused"),
-        (String::new(), "AF_INET reached AF_UNIX reached"),
+        (format!("--allow-port {port}"), "AF_INET reached AF_UNIX refused"),
+        ("--no-isolate".to_owned(), "AF_INET reached AF_UNIX reached"),
     ] {
         let mut command = check_app(&arguments(&flags));
         command.current_dir(folder);
@@ -68,7 +68,7 @@ async fn commands_reach_only_the_ports_that_are_allowed() {
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
-async fn a_single_command_gets_the_isolation_that_its_file_requires() {
+async fn a_flag_overrides_the_variable_which_overrides_the_key() {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let port = listener.local_addr().unwrap().port();
     let project = TempProject::new(&[("probe.py", PROBE)]);
@@ -76,23 +76,49 @@ async fn a_single_command_gets_the_isolation_that_its_file_requires() {
     let closed = "AF_INET refused AF_UNIX refused";
     let allowed = "AF_INET reached AF_UNIX refused";
     let open = "AF_INET reached AF_UNIX reached";
-    for (start, flags, expected) in [
-        (&b"isolate = true"[..], "", allowed),
-        (b"isolate = true", "--no-isolate", open),
-        (b"", "", open),
-        (b"", "--isolate", closed),
-        (b"unknown = 1\nstrict = 1\nserve = 'a\nisolate = true", "", allowed),
-        (b"# caf\xe9\nisolate = true", "", allowed),
-        (b"serve = '''a\nisolate\xc2\xa0= true", "", allowed),
-        (b"[operations.a]\nrun = 'a'\nisolate = true", "", allowed),
-        (b"unknown = 1\n# isolate = true\nisolate = false", "", open),
+    let allow = format!("allow-ports = [{port}]");
+    for (file, variable, flags, expected) in [
+        ("", "", "", closed),
+        (&allow, "", "", allowed),
+        ("isolate = false", "", "", open),
+        ("isolate = false", "true", "", closed),
+        ("isolate = true", "false", "", open),
+        ("isolate = true", "", "--no-isolate", open),
+        ("", "false", "--isolate", closed),
+        ("", "never", "", "LOCKLAB_ISOLATE is `never`"),
     ] {
-        let file = [start, format!("\nallow-ports = [\n{port},\n]").as_bytes()].concat();
         fs::write(project.path().join("locklab.toml"), file).unwrap();
         let flags = format!("{flags} --db redis --setup 'python3 probe.py {port} real' -- true");
-        let (_, output) = project.check(&flags).await;
-        assert!(output.contains(expected), "{} {flags}: {output}", start.escape_ascii());
+        let command = format!("LOCKLAB_ISOLATE={variable} exec locklab check-app {flags}");
+        let (_, output) = run(project.shell(&command)).await;
+        assert!(output.contains(expected), "{file} {variable} {flags}: {output}");
     }
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn an_ignored_refusal_is_no_pass_if_a_service_listens() {
+    let project = TempProject::new(&[]);
+    let check = async |flags: &str, host: &str, port: u16| {
+        let operation =
+            format!("bash -c \": >/dev/tcp/{host}/{port}\"; redis-cli -u $REDIS_URL incr n");
+        project.check(&format!("--db redis --budget 1 {flags} -- sh -c '{operation}'")).await
+    };
+    for (address, host) in [("127.0.0.1:0", "127.0.0.1"), ("[::1]:0", "::1")] {
+        // The machine may have no IPv6.
+        let Ok(service) = TcpListener::bind(address) else { continue };
+        service.set_nonblocking(true).unwrap();
+        let port = service.local_addr().unwrap().port();
+        let (code, output) = check("", host, port).await;
+        assert!(code == 2 && output.contains(&format!("--allow-port {port}")), "{output}");
+        assert!(output.contains("where a service listens"), "{output}");
+        assert_eq!(service.accept().unwrap_err().kind(), ErrorKind::WouldBlock);
+        let (code, output) = check(&format!("--allow-port {port}"), host, port).await;
+        assert_eq!(code, 0, "{output}");
+    }
+    let (code, output) = check("", "127.0.0.1", 1).await;
+    assert!(code == 0 && output.contains("refused: a connection to 127.0.0.1:1."), "{output}");
 }
 
 #[tokio::test]
@@ -104,7 +130,7 @@ async fn unavailable_isolation_runs_nothing_and_replaces_the_junit_file() {
     // The limit applies only inside the new user namespace.
     let mut command = shell(
         "unshare --map-root-user sh -c 'echo 0 >/proc/sys/user/max_mnt_namespaces && \
-         exec locklab check-app --isolate --junit races.xml --setup \"touch ran\" -- true'",
+         exec locklab check-app --junit races.xml --setup \"touch ran\" -- true'",
     );
     command.current_dir(&folder);
     let (code, output) = run(command).await;
@@ -117,22 +143,23 @@ async fn unavailable_isolation_runs_nothing_and_replaces_the_junit_file() {
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
-async fn no_hint_lifts_isolation_for_a_command_that_has_not_logged_in() {
-    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
-    let port = listener.local_addr().unwrap().port();
+async fn a_hint_that_lifts_isolation_names_its_risk() {
     let login = "psql -Xqc SELECT";
-    let connection = format!("{login} -h 127.0.0.1 -p {port}");
+    let (code, output) = run(check_app(&format!("--setup '{login} -p 1' -- true"))).await;
+    let hint = "neither your database nor your Redis, pass --allow-port 1: your code then changes \
+        that service's real data";
+    assert!(code == 2 && output.contains(hint), "{output}");
+
     // To Locklab, any refused datagram is the lookup of a host name.
-    let lookup = format!("bash -c \"echo >/dev/udp/127.0.0.1/{port}\"; false");
-    for (command, flag) in [(connection, "--allow-port"), (lookup, "--no-isolate")] {
-        for (flags, has_hint) in [
-            (format!("--setup '{command}'"), false),
-            (format!("--setup '{login}' --serve '{command}'"), false),
-            (format!("--setup '{login}; {command}'"), true),
-        ] {
-            let (code, output) = run(check_app(&format!("--isolate {flags} -- true"))).await;
-            assert!(code == 2 && output.contains(". Point "), "{output}");
-            assert_eq!([flag, " real "].map(|it| output.contains(it)), [has_hint; 2], "{output}");
-        }
+    let lookup = "bash -c \"echo >/dev/udp/127.0.0.1/1\"; false";
+    for (flags, has_hint) in [
+        (format!("--setup '{lookup}'"), false),
+        (format!("--setup '{login}' --serve '{lookup}'"), false),
+        (format!("--setup '{login}; {lookup}'"), true),
+    ] {
+        let (code, output) = run(check_app(&format!("{flags} -- true"))).await;
+        assert!(code == 2 && output.contains(". Point "), "{output}");
+        let hints = ["--no-isolate", " real "].map(|it| output.contains(it));
+        assert_eq!(hints, [has_hint; 2], "{output}");
     }
 }

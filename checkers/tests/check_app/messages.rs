@@ -55,10 +55,9 @@ async fn only_a_server_that_commands_may_use_gets_a_warning() {
             "development:\n  adapter: postgresql\nproduction:\n  primary:\n    a: 1\n  queue:\n    a: 2",
         ),
     ]);
-    let (_, output) = project.check("--isolate --setup false -- true").await;
+    let (_, output) = project.check("--setup false -- true").await;
     assert!(output.contains("setup command failed") && !output.contains("warning"), "{output}");
-    let mut command =
-        project.shell("exec locklab check-app --isolate --allow-port 1 --setup false -- true");
+    let mut command = project.shell("exec locklab check-app --allow-port 1 --setup false -- true");
     command.env("RAILS_ENV", "production");
     let (_, output) = run(command).await;
     assert!(
@@ -94,6 +93,6 @@ async fn a_running_setup_shows_its_latest_line_and_a_refused_port() {
         until grep -q 'setup: Applying 0042' log && grep -q 'refused a connection' log; do sleep 0.1; done
         exit 7";
     let project = TempProject::new(&[("setup.sh", setup)]);
-    project.check("--isolate --setup 'timeout 60 sh setup.sh' -- true >log 2>&1").await;
+    project.check("--setup 'timeout 60 sh setup.sh' -- true >log 2>&1").await;
     assert!(project.read("log").contains("status: 7"), "{}", project.read("log"));
 }

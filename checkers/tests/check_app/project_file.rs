@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use crate::support::{
     binary::list,
     check_app_command::{check_app, report, run},
+    temp_project::{COUNTER, TempProject},
 };
 
 fn in_folder(folder: &Path, flags: &str) -> Command {
@@ -123,4 +124,35 @@ async fn fixed_values_may_have_any_letter_case() {
         let (code, output) = run(in_folder(folder.path(), flags)).await;
         assert!(code == 64 && output.contains("but `db` is redis"), "{output}");
     }
+}
+
+#[tokio::test]
+async fn an_invalid_file_stops_a_single_command() {
+    let project = TempProject::new(&[("locklab.toml", "files = 'media'")]);
+    let (code, output) = project.check("--db redis --setup 'touch ran' -- true").await;
+    assert!(code == 64 && output.contains("locklab.toml, line 1"), "{output}");
+    assert!(!project.path().join("ran").exists());
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_single_command_takes_the_keys_but_starts_no_other_program() {
+    let keys = "
+        files = ['media']
+        invariants = ['SELECT * FROM counters WHERE n > 1']
+        serve = 'touch started'
+        worker = 'touch started'
+        record = 'touch started'
+        operations.other.run = 'touch started'";
+    let file = format!("{COUNTER}{keys}");
+    let project = TempProject::new(&[("locklab.toml", &file), ("media/avatar", "mine")]);
+    let command =
+        r#"-- sh -c 'echo test >media/avatar; psql -Xqc "UPDATE counters SET n = n + 1"'"#;
+    let (code, output) = project.check(command).await;
+    assert!(code == 1 && output.contains("n > 1"), "{output}");
+    let setup = r#"--setup "psql -Xqc 'CREATE TABLE counters AS SELECT -5 AS n'""#;
+    project.assert_passes(&format!("{setup} {command}")).await;
+    assert_eq!(project.read("media/avatar"), "mine");
+    assert!(!project.path().join("started").exists());
 }

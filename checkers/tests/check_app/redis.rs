@@ -33,7 +33,7 @@ async fn without_password(flags: &str) -> (i32, String) {
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn an_isolated_client_needs_no_password() {
-    let (code, output) = without_password("--isolate --details").await;
+    let (code, output) = without_password("--details").await;
     assert!(code == 1 && output.contains("stock") && !output.contains("PostgreSQL"), "{output}");
 }
 
@@ -89,7 +89,7 @@ async fn a_hand_written_server_with_a_fixed_port_is_checked() {
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn a_refusal_of_the_default_port_does_not_lead_to_the_real_redis() {
-    let flags = "--db redis --isolate --setup 'redis-cli ping' -- true";
+    let flags = "--db redis --setup 'redis-cli ping' -- true";
     let (code, output) = TempProject::new(&[]).check(flags).await;
     assert!(code == 2 && output.contains("pass --redis-port 6379"), "{output}");
     assert!(!output.contains("--allow-port"), "{output}");

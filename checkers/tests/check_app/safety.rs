@@ -73,7 +73,7 @@ async fn nothing_else_runs_if_the_setup_uses_another_database() {
     let folder = tempfile::tempdir().unwrap();
     fs::write(folder.path().join(".env"), "DATABASE_URL=postgres://u:secret@127.0.0.1:1/shop\n")
         .unwrap();
-    let mut command = check_app("--setup true --serve 'touch served' -- touch bought");
+    let mut command = check_app("--no-isolate --setup true --serve 'touch served' -- touch bought");
     command.current_dir(&folder);
     let (code, output) = run(command).await;
     assert_eq!(code, 2, "{output}");

@@ -9,22 +9,31 @@ use nix::pty::openpty;
 
 use crate::support::{binary, check_app_command::run, temp_project::TempProject};
 
-const FILE: &str = "setup = 'touch ran; false'\n[operations.a]\nrun = 'true'";
+/// The arguments of each checker, with a program that leaves the file `ran`.
+const CHECKS: [(&str, &str); 2] =
+    [("check", "-- touch ran"), ("check-app", "--db redis --setup 'touch ran; false' -- true")];
 
 /// Runs Locklab as the root of a container that lacks these capabilities.
 fn without(capabilities: &str) -> String {
-    format!("unshare --map-root-user setpriv --bounding-set {capabilities} locklab check-app")
+    format!("unshare --map-root-user setpriv --bounding-set {capabilities} locklab")
 }
 
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
-async fn either_missing_capability_gives_the_warning_that_names_both() {
-    let project = TempProject::new(&[("locklab.toml", FILE)]);
-    for capability in ["-sys_admin", "-net_admin"] {
-        let (_, output) = run(project.shell(&without(capability))).await;
-        assert!(output.contains("warning: Your commands are not isolated"), "{output}");
-        assert!(output.contains("SYS_ADMIN and NET_ADMIN"), "{output}");
+async fn nothing_runs_until_the_user_types_what_the_error_says() {
+    for ((name, arguments), capability) in CHECKS.into_iter().zip(["-sys_admin", "-net_admin"]) {
+        for (variable, flag, runs) in
+            [("", "", false), ("", "--no-isolate", true), ("LOCKLAB_ISOLATE=false", "", true)]
+        {
+            let project = TempProject::new(&[]);
+            let command = format!("{variable} {} {name} {flag} {arguments}", without(capability));
+            let (code, output) = run(project.shell(&command)).await;
+            assert_eq!((code, project.path().join("ran").exists()), (2, runs), "{output}");
+            for text in ["SYS_ADMIN and NET_ADMIN", "--no-isolate", "LOCKLAB_ISOLATE=false"] {
+                assert_eq!(output.contains(text), !runs, "{output}");
+            }
+        }
     }
 }
 
@@ -32,14 +41,20 @@ async fn either_missing_capability_gives_the_warning_that_names_both() {
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn a_person_at_a_terminal_is_asked_first_but_ci_is_not() {
-    for (ci, answer, is_asked, goes_on) in
-        [("", "\n", true, false), ("", "y\n", true, true), ("true", "n\n", false, true)]
-    {
-        let project = TempProject::new(&[("locklab.toml", FILE)]);
+    let cases = [
+        ("", "", "\n", true, false),
+        ("", "", "y\n", true, true),
+        ("", "--isolate", "y\n", false, false),
+        ("true", "", "y\n", false, false),
+    ];
+    let all = CHECKS.into_iter().flat_map(|check| cases.map(|case| (check, case)));
+    for ((name, arguments), (ci, flag, answer, is_asked, goes_on)) in all {
+        let project = TempProject::new(&[]);
         let pty = openpty(None, None).unwrap();
         let mut terminal = File::from(pty.master);
         terminal.write_all(answer.as_bytes()).unwrap();
-        let mut command = project.shell(&format!("{}; echo end >&2", without("-net_admin")));
+        let mut command = project
+            .shell(&format!("{} {name} {flag} {arguments}; echo end >&2", without("-net_admin")));
         command.env("CI", ci).stdin(pty.slave.try_clone().unwrap()).stderr(pty.slave);
         binary::output(command).await;
         let mut screen = String::new();
@@ -48,8 +63,7 @@ async fn a_person_at_a_terminal_is_asked_first_but_ci_is_not() {
             let length = terminal.read(&mut bytes).unwrap();
             screen += &binary::text(&bytes[..length]);
         }
-        assert_eq!(screen.contains("Run it anyway?"), is_asked, "{screen}");
-        assert_eq!(!screen.contains("no command was run"), goes_on, "{screen}");
-        assert!(goes_on || !project.path().join("ran").exists());
+        assert_eq!(screen.contains("[y/N]"), is_asked, "{screen}");
+        assert_eq!(project.path().join("ran").exists(), goes_on, "{screen}");
     }
 }

@@ -7,12 +7,12 @@ use crate::support::{
     temp_project::TempProject,
 };
 
-/// These have their effect, or are rejected, in every check. A single command reports its unused keys
-/// without a list, as `--init` and `--example` do their flags.
+/// These have their effect, or are rejected, in every check. `--init` and `--example` report their
+/// unused flags without a list.
 const ALWAYS_USED: &str = "--example --init --record --record-port --lockstep --files --setup --serve \
     --worker --db --db-server --isolate --no-isolate --redis-port --no-hooks --ignore --invariant --stub-reply \
     --strict --allow --accept --time --shard --patience --json --html --quiet --junit \
-    db setup serve worker files ignore invariants stub-replies allow strict isolate redis-port operations \
+    db setup files ignore stub-replies allow strict isolate redis-port \
     run request headers json form";
 
 const PAY: &str = "[operations.pay]\nrun = 'a'\n[operations.ship]\nrun = 'a'";
@@ -27,9 +27,12 @@ const CASES: &[(&str, &str, &str)] = &[
     (ALL_KEYS, "--serve a", ""),
     (ALL_KEYS, "", "success"),
     (ALL_KEYS, "--serve a --record -- a", "idempotent prepare success"),
-    (ALL_KEYS, "--db redis --idempotent -- a", "operations setup"),
-    ("isolate = false\nfiles = []\nallow-ports = [1]", "--db redis -- a", "allow-ports setup"),
-    ("isolate = true\nallow-ports = [1]", "--db redis --no-isolate -- a", "setup allow-ports"),
+    (ALL_KEYS, "--db redis --idempotent -- a", "operations"),
+    ("serve = 'a'\nworker = 'a'\nrecord = 'a'", "-- a", "serve worker record"),
+    ("serve = 'a'", "--serve b -- a", ""),
+    ("invariants = ['a']", "--db redis -- a", "invariants"),
+    ("isolate = false\nfiles = []\nallow-ports = [1]", "--db redis -- a", "allow-ports"),
+    ("isolate = true\nallow-ports = [1]", "--db redis --no-isolate -- a", "allow-ports"),
     ("isolate = true\nrecord = 'a'", "--serve a --no-isolate --shard 1/2", ""),
     ("record = 'a'", "--serve a --idempotent --prepare a --quiet", "--idempotent --prepare"),
     ("record = 'a'\noperations.a.run = 'a'", "--every-pair", "--every-pair record"),
@@ -49,6 +52,7 @@ const CASES: &[(&str, &str, &str)] = &[
     (INPUTS, "--serve a --record --record-port 1", ""),
     (INPUTS, "--serve a --record", "setup-inputs"),
     (INPUTS, "--db redis", "setup-inputs"),
+    (INPUTS, "--setup b", "setup-inputs"),
     (INPUTS, "--db-server postgres://a@127.0.0.1:1", "setup-inputs"),
     (INPUTS, "--files a --jobs auto", "setup-inputs --jobs"),
 ];
@@ -99,14 +103,6 @@ async fn every_flag_and_key_is_classified() {
     let classified = BTreeSet::from_iter(classified.map(str::to_owned));
     let rest = &BTreeSet::from_iter(options) ^ &classified;
     assert!(rest.is_empty(), "add a rule and a case for {rest:?}, or update ALWAYS_USED");
-}
-
-#[tokio::test]
-async fn an_invalid_file_does_not_stop_a_single_command() {
-    let project = TempProject::new(&[("locklab.toml", "isolate = 'true'")]);
-    let (_, output) = project.check("--db redis --setup 'touch ran; false' -- true").await;
-    assert!(output.contains("locklab.toml, line 1") && output.contains("not isolated"), "{output}");
-    assert!(project.path().join("ran").exists());
 }
 
 #[tokio::test]

@@ -5,7 +5,7 @@
 use clap::{ArgMatches, Command};
 use futures_util::{TryFutureExt, future::LocalBoxFuture};
 
-use crate::{check_command, ci_output::CiOutput};
+use crate::{check_command, ci_output::CiOutput, isolation};
 use locklab_check::CheckArgs;
 pub use locklab_check::{EXAMPLES, SEMAPHORE_EXAMPLES};
 use locklab_cli::Config;
@@ -19,6 +19,19 @@ pub const NAME: &str = "check";
 #[must_use]
 pub fn command() -> Command {
     check_command::command::<CheckArgs>(NAME, "Print only the results that affect the exit code")
+}
+
+/// Isolates this process for a check. It must have only one thread.
+///
+/// # Errors
+/// The exit code, if the worker may not run. The cause has then been reported, also to CI.
+pub fn isolate(matches: &ArgMatches) -> Result<(), u8> {
+    match check_command::parse::<CheckArgs>(matches) {
+        Ok((args, _)) if !matches.contains_id("example") => {
+            isolation::enter(NAME, matches, args.isolation())
+        }
+        _ => Ok(()),
+    }
 }
 
 /// Runs the subcommand, shows its report, and returns the exit code.

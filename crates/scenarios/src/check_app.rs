@@ -4,7 +4,7 @@
 
 use std::{
     cell::RefCell,
-    io::{self, IsTerminal, Write},
+    io::{self, Write},
     time::Duration,
 };
 
@@ -12,7 +12,7 @@ use clap::{ArgMatches, Command};
 use futures_util::{TryFutureExt, future::LocalBoxFuture};
 use serde::Serialize;
 
-use crate::{check_command, ci_output::CiOutput};
+use crate::{check_command, ci_output::CiOutput, isolation};
 use locklab_check::app::{self, AppReport, CheckAppArgs, Listener, Project};
 use locklab_cli::{Config, OutputArgs};
 use locklab_experiments::{
@@ -30,51 +30,18 @@ pub fn command() -> Command {
     check_command::command::<CheckAppArgs>(NAME, "Print only the verdict")
 }
 
-/// Isolates this process if the subcommand asks for that. It must have only one thread.
+/// Isolates this process for a check. It must have only one thread.
 ///
 /// # Errors
-/// The exit code, if isolation is required but unavailable. The cause has then been reported, also
-/// to CI.
+/// The exit code, if no command may run. The cause has then been reported, also to CI.
 pub fn isolate(matches: &ArgMatches) -> Result<(), u8> {
-    let Err(error) = try_isolate(matches) else { return Ok(()) };
-    let reported = CiOutput::start(NAME, matches).and_then(|ci| ci.finish(Err(error)));
-    Err(reported.unwrap_or_else(|error| {
-        writeln!(io::stderr(), "locklab: {error}").ok();
-        error.exit()
-    }))
-}
-
-fn try_isolate(matches: &ArgMatches) -> Result<(), ScenarioError> {
-    let (args, _) = check_command::parse::<CheckAppArgs>(matches)?;
     let runs_commands = !matches.get_flag("init") && !matches.contains_id("example");
+    let args = check_command::parse::<CheckAppArgs>(matches).ok().filter(|_| runs_commands);
     // `run` reports what is wrong with the project.
-    if let Some(project) = Project::load(&args).ok().filter(|_| runs_commands)
-        && let Some(warning) = app::isolate(&project).map_err(ScenarioError::NotMeasured)?
-    {
-        writeln!(io::stderr(), "locklab: warning: {warning}").ok();
-        if io::stdin().is_terminal() && io::stderr().is_terminal() && !app::is_ci() {
-            return ask_to_go_on();
-        }
+    match args.and_then(|(args, _)| Project::load(&args).ok()) {
+        Some(project) => isolation::enter(NAME, matches, Ok(project.isolation)),
+        None => Ok(()),
     }
-    Ok(())
-}
-
-/// A setup may drop tables, so a person at a terminal decides whether it runs without isolation.
-fn ask_to_go_on() -> Result<(), ScenarioError> {
-    write!(
-        io::stderr(),
-        "If your setup ignores DATABASE_URL, it changes your real database. Run it anyway? [y/N] "
-    )?;
-    let mut answer = String::new();
-    io::stdin().read_line(&mut answer).ok();
-    if ["y", "yes"].contains(&answer.trim().to_lowercase().as_str()) {
-        return Ok(());
-    }
-    Err(ScenarioError::NotMeasured(
-        "no command was run. To run them without isolation and without this question, pass \
-         --no-isolate, or set `isolate = false`"
-            .to_owned(),
-    ))
 }
 
 /// Runs the subcommand, shows its report, and returns the exit code.

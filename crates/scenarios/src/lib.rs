@@ -7,6 +7,7 @@ pub mod check_app;
 mod check_command;
 mod ci_output;
 mod compat;
+mod isolation;
 
 pub use locklab_experiments::{
     Doing, ONCE, ProgressHandle, ScenarioError, carry_out, choose, decision, run,

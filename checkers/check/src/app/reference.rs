@@ -107,7 +107,7 @@ fn project_key(name: &str) -> &'static str {
         "strict" => "`true` has the effect of `--strict`. No flag turns it off.",
         "jobs" => "A number or `\"auto\"`, as `--jobs`.",
         "isolate" => {
-            "`true` requires isolation, and `false` turns it off. Without this key, Locklab isolates where the system allows it. Elsewhere it asks at a terminal, and only warns in CI."
+            "`false` has the effect of `--no-isolate`, and `true` that of `--isolate`. `LOCKLAB_ISOLATE` overrides it."
         }
         "allow-ports" => "A list, as `--allow-port`.",
         "redis-port" => "As `--redis-port`.",

@@ -8,7 +8,7 @@ use std::{
     os::fd::AsFd,
 };
 
-use tokio::{net::TcpListener, task::JoinSet};
+use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
 use crate::{
@@ -28,11 +28,12 @@ use crate::{
             context::Context,
             database::external::ExternalServer,
             files::{Files, Task},
-            isolation, public_port,
+            public_port,
         },
     },
     engine::{
         inconclusive::{Fallible, Inconclusive, unless_stopped},
+        isolation,
         process_group::reap_after,
     },
 };
@@ -53,10 +54,7 @@ pub(super) async fn with_outside_servers(
     stop: &CancellationToken,
     listener: &Listener<'_>,
 ) -> Fallible<AppReport> {
-    let mut forwarders = JoinSet::new();
-    for &port in project.allowed_ports.iter().filter(|_| isolation::is_active()) {
-        isolation::forward(&mut forwarders, port, ("localhost".to_owned(), port)).await?;
-    }
+    let mut forwarders = isolation::allow(&project.allowed_ports).await?;
     let mut context = Context::new(project, listener.progress, listener.notice);
     if let Some(port) = project.redis_port.filter(|_| isolation::is_active()) {
         context.redis_router.listen(&mut forwarders, port).await?;

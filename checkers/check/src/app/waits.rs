@@ -41,8 +41,6 @@ pub(crate) const SETUP: Duration = Duration::from_secs(600);
 pub(crate) const DATABASE_LOGIN: Duration = Duration::from_secs(30);
 /// For one of Locklab's own queries.
 pub(crate) const DATABASE_QUERY: Duration = Duration::from_secs(120);
-/// For a connection to a server outside the isolation.
-pub(crate) const OUTSIDE_CONNECT: Duration = Duration::from_secs(10);
 /// For the servers to notice that a client is gone.
 pub(crate) const DISCONNECT: Duration = Duration::from_secs(20);
 /// For Redis to announce a key that has expired.

@@ -9,7 +9,10 @@ use clap::{
 use tokio::time::Duration;
 
 use crate::{
-    engine::flags::{between, shell_words},
+    engine::{
+        flags::{between, shell_words},
+        isolation::settings::{Isolation, IsolationArgs},
+    },
     lock::{
         examples,
         lock_profile::{TTL_MAX, TTL_MIN},
@@ -42,9 +45,8 @@ pub(crate) const HOLDERS_MAX: u8 = 10;
 /// correct lock. By default, they do not fail the command. If your lock must withstand one of them,
 /// list it in --require.
 ///
-/// Warning: if your program ignores the Redis environment variables, it will connect to your real
-/// Redis. For example, a cached configuration can override those variables. Locklab cannot block a
-/// connection to your real Redis. It can only warn you after your program's first run.
+/// Your program is isolated: it reaches no other server, and can download nothing. Where the system
+/// does not allow that, as on macOS, it runs only if you agree, or pass --no-isolate.
 #[derive(Debug, Clone, Args)]
 pub struct CheckArgs {
     /// Print an example program that uses a Redis lock correctly. With --holders, print a semaphore
@@ -98,11 +100,13 @@ pub struct CheckArgs {
     #[command(flatten)]
     pub(crate) jobs: Jobs,
 
+    #[command(flatten)]
+    pub(crate) isolation: IsolationArgs,
+
     #[arg(hide = true, value_name = "COMMAND", value_parser = missing_separator)]
     _command_without_separator: Vec<String>,
 
-    /// Your program and its arguments. If your program ignores REDIS_URL, it may connect to your
-    /// real Redis
+    /// Your program and its arguments
     #[arg(last = true, required_unless_present = "example", value_hint = ValueHint::CommandName)]
     pub(crate) command: Vec<OsString>,
 }
@@ -129,6 +133,14 @@ impl CheckArgs {
         } else {
             Ok(self.example()?.to_owned())
         })
+    }
+
+    /// The isolation that must be entered before the check.
+    ///
+    /// # Errors
+    /// `LOCKLAB_ISOLATE` is invalid. The text says so, for the user.
+    pub fn isolation(&self) -> Result<Isolation, String> {
+        self.isolation.resolve(None)
     }
 
     /// How long a worker has for anything that it must do.

@@ -8,6 +8,7 @@ use crate::{
     engine::{
         flags::seconds,
         inconclusive::{Fallible, Inconclusive, inconclusive},
+        isolation,
         redis_command::KeyId,
         text::shorten,
         timestamps::{self, Timestamp},
@@ -17,6 +18,7 @@ use crate::{
         clock_keys, evidence,
         keyspace_observer::{Effect, Key},
         lock_profile::{Profile, TTL_MAX, TTL_MIN, TTL_PLAUSIBLE},
+        refusal_hints,
         trial_run::{Case, Context},
         worker::Worker,
         worker_history::{Fault, History, Phase},
@@ -184,8 +186,7 @@ async fn profile_uncontended(case: &mut Case<'_>) -> Fallible<Profile> {
     if worker.get(|it| it.steps.is_empty() && it.violation.is_none()) {
         return inconclusive(
             "the worker entered its critical section without sending a command to REDIS_URL. The \
-             worker may have no lock, or only a local lock. If the worker uses another Redis, it \
-             may have changed keys there",
+             worker may have no lock, only a local lock, or another Redis",
         );
     }
     completed?;
@@ -353,10 +354,13 @@ pub(crate) async fn explain(
 ) -> String {
     // Its last output may still be in the pipe.
     time::sleep(Duration::from_millis(100)).await;
-    if worker.get(|it| it.connects == 0 && it.entered.is_none()) {
-        text += "\nYour program never connected to REDIS_URL. If your program connected to another \
-             Redis server, check that server for changed keys.";
+    if worker.get(|it| it.connects == 0) {
+        text += "\nYour program never connected to REDIS_URL.";
+        if !isolation::is_active() {
+            text += " If it connected to another Redis server, check that server for changed keys.";
+        }
     }
+    text.extend(refusal_hints::refusals().map(|hint| format!("\n{hint}")));
     if let Some(deployment) = worker.get(|it| it.probed_for) {
         write!(
             text,

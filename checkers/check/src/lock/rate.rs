@@ -24,6 +24,7 @@ use crate::{
         lock_profile::Profile,
         profiling_run,
         quota::Rate,
+        refusal_hints,
         trial_run::{Case, Context},
         worker_history::{Fault, Phase},
     },
@@ -41,6 +42,7 @@ pub(crate) async fn check(
     let mut report = Report::new("check");
     progress("Running the worker alone".to_owned());
     let (profile, expiring_keys, version) = measure(args, progress).await?;
+    refusal_hints::require_no_blocked_service()?;
     let context = Context::new(args, &profile, progress);
     let limiter = Limiter::new(rate);
     let mut results = Results::default();

@@ -1,6 +1,6 @@
 //! Runs a check from start to end: the profiling run, the search, and the limit trials.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use futures_util::{
     StreamExt, TryFutureExt,
@@ -13,6 +13,7 @@ use tokio_util::sync::CancellationToken;
 use crate::{
     engine::{
         inconclusive::{Fallible, Inconclusive, inconclusive, unless_stopped},
+        isolation,
         process_group::reap_after,
     },
     lock::{
@@ -20,7 +21,7 @@ use crate::{
         evidence::Outcome,
         limit_trials, profiling_run,
         progress_probe::FreeStates,
-        rate,
+        rate, refusal_hints,
         report_card::ReportCard,
         schedule_result::Run,
         search::Search,
@@ -30,12 +31,12 @@ use crate::{
         worker_history::Fault,
     },
 };
-use locklab_report::Report;
+use locklab_report::{CheckResult, Report};
 
 type Outcomes = BTreeMap<Trial, Outcome>;
 
-/// Checks the worker that `args` names, and reports each step of the way to `progress`. If `stop`
-/// is cancelled, the report has the trials that were finished.
+/// Checks the worker that `args` names, after [`CheckArgs::isolation`] has been entered, and reports
+/// each step of the way to `progress`. If `stop` is cancelled, the report has the trials that were finished.
 ///
 /// This is meant to be all that its process does: at the end, it kills every child process that
 /// was started in the meantime.
@@ -55,12 +56,37 @@ async fn check(
     stop: &CancellationToken,
     progress: &dyn Fn(String),
 ) -> Fallible<Report> {
-    if let Some(rate) = args.rate {
-        return unless_stopped(stop, Box::pin(rate::check(args, rate, progress))).await;
+    let _forwarders =
+        isolation::allow(&BTreeSet::from_iter(args.isolation.allow_port.clone())).await?;
+    let mut report = match args.rate {
+        Some(rate) => unless_stopped(stop, Box::pin(rate::check(args, rate, progress))).await?,
+        None => check_lock(args, stop, progress).await?,
+    };
+    // A worker may need the service only under contention, or after a fault.
+    if let Err(Inconclusive { reason, .. }) = refusal_hints::require_no_blocked_service() {
+        add_doubt(&mut report, &reason);
     }
+    Ok(report)
+}
+
+/// Makes a pass inconclusive. A mistake stays one.
+fn add_doubt(report: &mut Report, reason: &str) {
+    let checks = &mut report.parts[0];
+    if checks.checks.iter().all(|check| check.met == CheckResult::Yes) {
+        report.answer = Some("Inconclusive. Isolation kept the worker from a service.".to_owned());
+    }
+    checks.unknown("the worker can be checked", reason);
+}
+
+async fn check_lock(
+    args: &CheckArgs,
+    stop: &CancellationToken,
+    progress: &dyn Fn(String),
+) -> Fallible<Report> {
     let mut report = Report::new("check");
     progress("Running the worker alone".to_owned());
     let (profile, version) = unless_stopped(stop, profiling_run::measure(args, progress)).await?;
+    refusal_hints::require_no_blocked_service()?;
     let context = Context::new(args, &profile, progress);
     let free = FreeStates::default();
     let mut search = Search::new(&context, &free);

@@ -2,9 +2,7 @@
 
 use std::{ffi::OsString, path::PathBuf};
 
-use clap::{
-    ArgGroup, ArgMatches, Args, Command, FromArgMatches, ValueEnum, ValueHint, parser::ValueSource,
-};
+use clap::{ArgMatches, Args, Command, FromArgMatches, ValueEnum, ValueHint, parser::ValueSource};
 use locklab_parsers::number;
 use tokio::time::Duration;
 
@@ -17,7 +15,7 @@ use crate::{
         },
         project::{database_kind::DatabaseKind, jobs::Jobs, stub_reply::StubReply},
     },
-    engine::flags::between,
+    engine::{flags::between, isolation::settings::IsolationArgs},
 };
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum, strum::Display)]
@@ -39,7 +37,7 @@ pub(crate) enum Framework {
 /// makes. Otherwise, COMMAND is the operation, such as a purchase, and exits with 0 only if it
 /// succeeded. Without either, Locklab checks every pair of the operations in locklab.toml, which
 /// --init writes. A flag replaces that file's value, or adds to its list. If COMMAND is the
-/// operation, only `isolate = true` and its `allow-ports` apply from that file.
+/// operation, that file applies too, except for `serve`, `worker`, `record` and its operations.
 ///
 /// Your commands must connect to the servers in DATABASE_URL and REDIS_URL, and send outside calls
 /// to STUB_URL and mail to STUB_SMTP_PORT. They also get PORT, APP_URL and BUYER (1 or 2). A COMMAND
@@ -50,10 +48,9 @@ pub(crate) enum Framework {
 /// REDIS_HOST, REDIS_PORT and REDIS_PASSWORD. Any other variable with the URL of a database or of
 /// Redis is replaced too. To see them all, pass --setup env.
 ///
-/// Warning: without --isolate, a command that ignores these variables connects to your real
-/// database. For example, a cached configuration can override them.
+/// Your commands are isolated: they reach no other server, and can download nothing. Where the
+/// system does not allow that, as on macOS, they run only if you agree, or pass --no-isolate.
 #[derive(Debug, Clone, Args)]
-#[command(group = ArgGroup::new("source").multiple(true))]
 pub struct CheckAppArgs {
     // First, because clap removes each value that it has read.
     #[command(flatten)]
@@ -70,7 +67,7 @@ pub struct CheckAppArgs {
 
     /// Record the requests of your browser, or of COMMAND, and check each one that changes
     /// something. It needs only --setup and --serve
-    #[arg(long, group = "source", conflicts_with_all = ["example", "init", "replay", "prepare", "idempotent", "shard"])]
+    #[arg(long, conflicts_with_all = ["example", "init", "replay", "prepare", "idempotent", "shard"])]
     pub(crate) record: bool,
 
     /// The port of APP_URL during a recording, for a client that has one built in
@@ -91,7 +88,7 @@ pub struct CheckAppArgs {
     /// may take 10 minutes, or --patience if that is longer. It may run twice or more, and nothing
     /// outside the project is protected from it
     #[arg(long, value_name = "CMD")]
-    #[arg(group = "source", value_hint = ValueHint::CommandString)]
+    #[arg(value_hint = ValueHint::CommandString)]
     pub(crate) setup: Option<OsString>,
 
     /// A shell command that runs your application in the foreground, on 127.0.0.1:$PORT. Locklab
@@ -120,13 +117,7 @@ pub struct CheckAppArgs {
     pub(crate) only: Vec<String>,
 
     /// The database to start. It must be installed
-    #[arg(
-        long,
-        value_name = "DATABASE",
-        ignore_case = true,
-        default_value = "postgres",
-        group = "source"
-    )]
+    #[arg(long, value_name = "DATABASE", ignore_case = true, default_value = "postgres")]
     pub(crate) db: DatabaseKind,
 
     /// Use this disposable server instead of starting one, such as postgres://user:password@host.
@@ -134,20 +125,8 @@ pub struct CheckAppArgs {
     #[arg(long, value_name = "URL", env = "LOCKLAB_DB_SERVER", hide_env_values = true)]
     pub(crate) db_server: Option<String>,
 
-    /// Make Linux refuse every connection of your commands, except to Locklab and to their own
-    /// servers. With locklab.toml, Locklab tries that by default, and warns if the system denies it
-    #[arg(long, overrides_with = "no_isolate")]
-    pub(crate) isolate: bool,
-
-    /// Let your commands reach any server, including your real database
-    #[arg(long, overrides_with = "isolate")]
-    pub(crate) no_isolate: bool,
-
-    /// Ports of 127.0.0.1 that isolated commands may reach, separated by commas. They change the
-    /// real data there, so never allow the port of your database
-    #[arg(long, value_name = "PORTS", value_delimiter = ',')]
-    #[arg(value_parser = number::between::<u16>(1, u16::MAX))]
-    pub(crate) allow_port: Vec<u16>,
+    #[command(flatten)]
+    pub(crate) isolation: IsolationArgs,
 
     /// Make Locklab's Redis answer at this port of localhost, for an application whose address is
     /// fixed. It needs isolation, which hides your own Redis
@@ -241,7 +220,7 @@ pub struct CheckAppArgs {
 
     /// The program that performs one operation, and its arguments. With --record, the client that
     /// uses your application at $APP_URL
-    #[arg(last = true, requires = "source", value_hint = ValueHint::CommandName)]
+    #[arg(last = true, value_hint = ValueHint::CommandName)]
     pub(crate) command: Vec<OsString>,
 }
 

@@ -143,9 +143,7 @@ fn file_text(backend: &Backend, migrator: &Backend, db: DatabaseKind) -> String 
     };
     format!(
         "# `locklab check-app` reads this file.\n{remarks}db = \"{db}\"\n\n\
-         # A setup may delete data, so nothing runs unless it is kept from your real servers.\n\
-         # That needs Linux. Elsewhere, check that your commands use Locklab's variables, and pass --no-isolate.\n\
-         isolate = true\n\n{data}\n\
+         {data}\n\
          # Each runs twice, in the foreground.\n{}\n{}\n{OPERATIONS}",
         key("serve", backend, backend.serve.as_ref(), "./server --port $PORT"),
         key("worker", backend, backend.worker.as_ref(), "./worker"),

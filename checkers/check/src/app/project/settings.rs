@@ -29,6 +29,7 @@ use crate::app::{
     },
     waits,
 };
+use crate::engine::isolation::settings::Isolation;
 
 /// How a recording is made.
 #[derive(Debug)]
@@ -59,7 +60,8 @@ pub struct Project {
     pub(crate) db: DatabaseKind,
     pub(crate) db_server: Option<ServerUrl>,
     pub(crate) secrets: Secrets,
-    pub(crate) isolation: Isolation,
+    /// It must be entered before the check.
+    pub isolation: Isolation,
     pub(crate) allowed_ports: BTreeSet<u16>,
     pub(crate) redis_port: Option<u16>,
     /// Only Redis needs none.
@@ -96,10 +98,12 @@ pub struct Project {
     pub(super) file: FileSummary,
     /// Whether `files` has limited `--jobs auto` to one job.
     pub(super) has_capped_jobs: bool,
+    /// Whether `--setup` replaces the command that `setup-inputs` describes.
+    has_other_setup: bool,
 }
 
 impl Project {
-    /// Reads `locklab.toml`. A single command takes only its isolation from that file.
+    /// Reads `locklab.toml`, and applies the flags.
     ///
     /// # Errors
     /// The file is missing or invalid, or does not fit the flags. The text says how, for the user.
@@ -150,6 +154,8 @@ impl Project {
             ));
         }
         let db = named_db.or(server_db).unwrap_or(args.db);
+        let is_other = |setup: &OsString| file.setup.as_ref().is_some_and(|own| **own != **setup);
+        let has_other_setup = args.setup.as_ref().is_some_and(is_other);
         let setup = command(&args.setup, file.setup);
         if setup.is_none() && db.is_sql() {
             let hint = "the command that creates your tables and seed data";
@@ -158,22 +164,23 @@ impl Project {
                 false => format!("--db {db} needs --setup, {hint}"),
             });
         }
-        let invariants = [&file.invariants[..], &args.invariant].concat();
+        let mut invariants = file.invariants;
+        // They are queries of the database that the flag has replaced.
+        if args.is_single_command() && args.given.has("db") && !db.is_sql() {
+            invariants.clear();
+        }
+        invariants.extend_from_slice(&args.invariant);
         if !invariants.is_empty() && !db.is_sql() {
             return Err("an invariant is an SQL query, but `db` is redis. Remove it".to_owned());
         }
 
         let redis_port = args.redis_port.or(file.redis_port.map(u16::from));
-        let isolation = match file.isolate {
-            _ if args.no_isolate => Isolation::Off,
-            _ if args.isolate => Isolation::Required,
-            Some(true) => Isolation::Required,
-            None if has_file && redis_port.is_some() => Isolation::Required,
-            None if has_file => Isolation::Preferred,
-            Some(false) | None => Isolation::Off,
+        let isolation = match args.isolation.resolve(file.isolate)? {
+            Isolation::Default if redis_port.is_some() => Isolation::Required,
+            isolation => isolation,
         };
         let ports = file.allow_ports.into_iter().map(u16::from);
-        let allowed_ports = ports.chain(args.allow_port.iter().copied()).collect();
+        let allowed_ports = ports.chain(args.isolation.allow_port.iter().copied()).collect();
         if let Some(port) = redis_port {
             check_redis_port(port, isolation, &allowed_ports)?;
         }
@@ -224,6 +231,7 @@ impl Project {
             runs_file: args.save_runs.clone(),
             file: file.summary,
             has_capped_jobs,
+            has_other_setup,
         })
     }
 
@@ -254,6 +262,7 @@ impl Project {
             (!self.db.is_sql(), "without an SQL database"),
             (self.db_server.is_some(), "with --db-server or LOCKLAB_DB_SERVER"),
             (!self.files.is_empty(), "with `files`"),
+            (self.has_other_setup, "with another command in --setup"),
             (has_random_port, "in a recording without --record-port"),
         ];
         obstacles.into_iter().find_map(|(applies, obstacle)| applies.then_some(obstacle))
@@ -307,11 +316,14 @@ struct Sources {
 
 fn sources(args: &CheckAppArgs, secrets: &Secrets) -> Result<Sources, String> {
     let command = Some(args.command.clone()).filter(|words| !words.is_empty());
-    let read = if args.is_single_command() { None } else { toml_file::read()? };
+    let read = toml_file::read()?;
     let has_file = read.is_some();
     let (mut file, mut operations) = read.unwrap_or_default();
     if args.is_single_command() {
-        file = toml_file::read_isolation();
+        operations.clear();
+        file.serve = None;
+        file.worker = None;
+        file.record = None;
     }
     if args.record || operations.is_empty() && file.record.is_some() {
         if !has_file && args.setup.is_none() && args.db.is_sql() {
@@ -372,12 +384,4 @@ fn select(operations: &mut Vec<Operation>, names: &[String]) -> Result<(), Strin
         |it: &Operation| names.iter().any(|name| Some(name.trim()) == it.name.as_deref());
     operations.retain(|it| names.is_empty() || is_named(it));
     Ok(())
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Isolation {
-    Off,
-    /// A warning is enough where the system has none.
-    Preferred,
-    Required,
 }

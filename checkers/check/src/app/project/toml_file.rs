@@ -20,7 +20,7 @@ use serde::{
 };
 use toml::{
     Spanned,
-    de::{DeString, DeTable, DeValue, ValueDeserializer},
+    de::{DeString, DeTable, DeValue},
 };
 
 use crate::app::{
@@ -32,7 +32,7 @@ use crate::app::{
         request_body,
         request_template::{Body, Placeholders, RequestTemplate},
         stub_reply::{StubReply, has_partial_wildcard},
-        text_file, toml_text,
+        toml_text,
     },
 };
 
@@ -71,9 +71,6 @@ pub(crate) struct FileSummary {
     pub keys: BTreeSet<String>,
     /// The same for all operations.
     pub operation_keys: BTreeSet<String>,
-    pub lacks_isolate: bool,
-    /// Why it is invalid, which does not stop a single command.
-    pub error: Option<String>,
 }
 
 #[derive(Default, Deserialize)]
@@ -126,37 +123,6 @@ pub(super) fn read() -> Result<Option<(ProjectFile, Vec<Operation>)>, String> {
     toml_text::read(NAME)?.map(|text| parse(&text)).transpose()
 }
 
-/// What a single command takes from the file: `isolate = true`, and its allowed ports.
-pub(super) fn read_isolation() -> ProjectFile {
-    let file = read().map_or_else(recover_isolation, |file| file.unwrap_or_default().0);
-    let allow_ports = if file.isolate == Some(true) { file.allow_ports } else { Vec::new() };
-    ProjectFile {
-        isolate: file.isolate,
-        allow_ports,
-        summary: file.summary,
-        ..ProjectFile::default()
-    }
-}
-
-/// A mistake elsewhere in the file must not turn isolation off.
-fn recover_isolation(error: String) -> ProjectFile {
-    let text = toml_text::read(NAME).ok().flatten().unwrap_or_else(|| text_file::read(NAME));
-    let text = text.replace('\u{a0}', " ");
-    // Line by line, because an unclosed quote or bracket swallows the keys after it.
-    let mut lines = text.lines().map(|line| DeTable::parse_recoverable(line.trim()).0.into_inner());
-    let isolate = lines.find_map(|line| line.get("isolate")?.get_ref().as_bool().filter(|it| *it));
-    let rest = &text[text.find("\nallow-ports").unwrap_or_default()..];
-    let ports = DeTable::parse_recoverable(rest).0.into_inner().remove("allow-ports");
-    let ports = ports.and_then(|ports| Vec::deserialize(ValueDeserializer::from(ports)).ok());
-    let allow_ports = ports.unwrap_or_default();
-    let summary = FileSummary {
-        lacks_isolate: isolate.is_none(),
-        error: Some(error),
-        ..FileSummary::default()
-    };
-    ProjectFile { isolate, allow_ports, summary, ..ProjectFile::default() }
-}
-
 fn parse(text: &str) -> Result<(ProjectFile, Vec<Operation>), String> {
     let locate = |Mistake(span, cause)| toml_text::locate(NAME, text, span.start, &cause);
     let mut file: ProjectFile =
@@ -167,8 +133,6 @@ fn parse(text: &str) -> Result<(ProjectFile, Vec<Operation>), String> {
     file.summary = FileSummary {
         keys: set_keys(&tree),
         operation_keys: nodes.flat_map(|(_, table)| set_keys(table.get_ref())).collect(),
-        lacks_isolate: file.isolate.is_none(),
-        error: None,
     };
     let mut tables: Vec<_> = std::mem::take(&mut file.operations).into_iter().collect();
     tables.sort_by_key(|(name, _)| name.span().start);

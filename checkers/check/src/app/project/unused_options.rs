@@ -2,17 +2,16 @@
 
 use clap::{Arg, Args, Command};
 
-use crate::app::project::{
-    cli_flags::CheckAppArgs,
-    settings::{Isolation, Project},
-    toml_file::NAME,
+use crate::{
+    app::project::{cli_flags::CheckAppArgs, settings::Project, toml_file::NAME},
+    engine::isolation::settings::Isolation,
 };
 
 /// The lines for standard error. There is no `project` with `--init` and `--example`.
 #[must_use]
 pub fn unused_option_notices(args: &CheckAppArgs, project: Option<&Project>) -> Vec<String> {
     match project {
-        Some(project) => [single_command(args, project), rules(args, project)].concat(),
+        Some(project) => rules(args, project),
         None => Vec::from_iter(generator(args)),
     }
 }
@@ -29,7 +28,13 @@ fn rules(args: &CheckAppArgs, project: &Project) -> Vec<String> {
             is_recording,
             "in a recording. Check a named operation or a single command instead, without --record",
         ),
+        (
+            "serve worker operations",
+            args.is_single_command(),
+            "on a single command. Pass --serve or --worker if it needs them",
+        ),
         ("--every-pair record", !is_recording, "without --record"),
+        ("invariants", !project.db.is_sql(), "with --db redis"),
         (
             "--allow-port allow-ports",
             project.isolation == Isolation::Off,
@@ -67,35 +72,13 @@ fn rules(args: &CheckAppArgs, project: &Project) -> Vec<String> {
     let file = &project.file;
     let is_given = |option: &&str| match option.strip_prefix("--") {
         Some(flag) => args.given.has(&flag.replace('-', "_")),
-        // `single_command` reports its other keys.
-        None if args.is_single_command() && !is_isolation_key(project, option) => false,
+        None if args.is_single_command() => file.keys.contains(*option) && !args.given.has(option),
         None => file.keys.contains(*option) || file.operation_keys.contains(*option),
     };
     let rules = rules.into_iter().filter(|(_, applies, _)| *applies);
     rules
         .filter_map(|(options, _, rest)| notice(options.split(' ').filter(is_given), rest))
         .collect()
-}
-
-fn is_isolation_key(project: &Project, key: &str) -> bool {
-    project.file.keys.contains("isolate") && ["isolate", "allow-ports"].contains(&key)
-}
-
-fn single_command(args: &CheckAppArgs, project: &Project) -> Vec<String> {
-    let file = &project.file;
-    let keys = file.keys.iter().filter(|key| !is_isolation_key(project, key));
-    let is_unprotected = file.lacks_isolate && !args.isolate && !args.no_isolate;
-    let notices = [
-        notice(keys, "on a single command. Pass flags instead, or omit the command after --"),
-        // The further lines quote the file, which may have a secret.
-        file.error.as_ref().and_then(|error| error.lines().next()).map(|error| {
-            format!("{error}. The check goes on, because a single command takes only its isolation from that file.")
-        }),
-        is_unprotected.then(|| {
-            format!("A single command is not isolated by default. Pass --isolate, or set `isolate = true` in {NAME}.")
-        }),
-    ];
-    notices.into_iter().flatten().filter(|_| args.is_single_command()).collect()
 }
 
 /// `--init` and `--example` read only `--db`.

@@ -108,9 +108,3 @@ impl AsRef<Report> for AppReport {
         &self.report
     }
 }
-
-impl From<AppReport> for Report {
-    fn from(report: AppReport) -> Self {
-        report.report
-    }
-}

@@ -87,6 +87,8 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
     let strict_gap = caveats.gaps.first().filter(|_| check.project.is_strict && failure.is_none());
     let reason =
         reason.or_else(|| Some(format!("{}, which --strict does not accept", strict_gap?.text)));
+    let blocked = check.testbed.blocked_services.clone();
+    let reason = blocked.into_iter().chain(reason).reduce(|one, next| format!("{one}\n{next}"));
     // A pass has no reason, so the scope has this advice too.
     let bottleneck =
         check.testbed.bottleneck.iter().filter(|_| reason.is_some() || failure.is_some());

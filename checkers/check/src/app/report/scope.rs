@@ -170,7 +170,7 @@ impl Facts {
 
     fn add_limits(&mut self, check: &CheckResult<'_>) {
         self.add(REFUSED, true, check.testbed.refusals.clone());
-        let isolation = if check.testbed.is_isolated { "on" } else { "off (see --isolate)" };
+        let isolation = if check.testbed.is_isolated { "on" } else { "off" };
         self.add("Isolation", false, isolation.to_owned());
         self.add("Not compared", true, not_compared(check.project));
         self.add("Not checked", true, not_checked(check));

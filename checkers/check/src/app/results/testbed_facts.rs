@@ -23,4 +23,7 @@ pub(crate) struct TestbedFacts {
     pub bottleneck: Option<String>,
     /// The connections that isolation has refused, and how to allow them.
     pub refusals: Option<String>,
+    /// Why the check cannot pass, if a service listens at one of those addresses.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub blocked_services: Option<String>,
 }

@@ -30,9 +30,12 @@ use crate::{
             turns::{Turn, Turns},
             unraced::Candidates,
         },
-        testbed::{commands::refusals, context::Context, isolation, servers::Testbed},
+        testbed::{context::Context, refusal_hints, servers::Testbed},
     },
-    engine::inconclusive::{Fallible, inconclusive},
+    engine::{
+        inconclusive::{Fallible, inconclusive},
+        isolation,
+    },
 };
 
 /// Why a pair has no verdict, if the time was up.
@@ -144,7 +147,8 @@ impl<'a> Check<'a> {
                 .collect(),
             heartbeats: testbed.heartbeats.clone(),
             is_isolated: isolation::is_active(),
-            refusals: refusals(),
+            refusals: refusal_hints::refusals(self.context.project),
+            blocked_services: refusal_hints::blocked_services(),
             bottleneck: self.result.testbed.bottleneck.take(),
         };
         &self.result

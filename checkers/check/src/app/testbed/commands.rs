@@ -2,15 +2,12 @@
 
 use std::{
     cell::Cell,
-    collections::BTreeSet,
     ffi::{OsStr, OsString},
     mem,
-    net::{Ipv4Addr, SocketAddr, TcpListener},
     path::PathBuf,
     process::ExitStatus,
 };
 
-use parking_lot::Mutex;
 use tokio::time::{self, Duration};
 
 use crate::{
@@ -21,31 +18,23 @@ use crate::{
             context::Context,
             environment::{Addresses, Environment, REMOVED},
             hooks::{Hooks, TraceId},
-            isolation,
             output_excerpt::excerpt,
+            refusal_hints::{self, Login},
             temp_folder::TempFolder,
         },
         waits,
     },
     engine::{
         flags::seconds,
-        inconclusive::{Fallible, Inconclusive, inconclusive},
+        inconclusive::{Fallible, Inconclusive},
+        isolation,
         process_group::Process,
-        text::{list, shorten},
+        text::shorten,
     },
 };
 
-/// Below the ephemeral ports, which any connection may take while the application starts.
-const APP_PORTS: std::ops::Range<u16> = 12_000..30_000;
-
-const DEFAULT_REDIS_PORT: u16 = 6379;
-const DEFAULT_SQL_PORTS: [u16; 2] = [3306, 5432];
-
 /// Rails and its configuration of Puma read this variable.
 const PIDFILE: &str = "PIDFILE";
-
-/// The ports of the applications, which Locklab itself polls.
-static GIVEN: Mutex<BTreeSet<u16>> = Mutex::new(BTreeSet::new());
 
 /// What the variables of one command say.
 #[derive(Clone)]
@@ -70,14 +59,6 @@ pub(crate) struct Commands<'a> {
     pub trace_id: TraceId,
     /// The number of logins to the test database when the latest command started.
     pub earlier_logins: Cell<usize>,
-}
-
-/// Whether a command is known to use the test database. If not, the server that isolation keeps it
-/// from may be the user's real database, so no hint may open the way there.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Login {
-    Seen,
-    Unknown,
 }
 
 impl Commands<'_> {
@@ -185,13 +166,13 @@ impl Commands<'_> {
         }
         if traffic.lacks_redis_password {
             text += "\nRedis answered NOAUTH. Make the client use REDIS_URL or REDIS_PASSWORD, or \
-                     pass --isolate, with which Redis needs no password.";
+                     turn isolation on with --isolate: Redis then needs no password.";
         }
-        let login =
-            if traffic.logins > self.earlier_logins.get() { Login::Seen } else { Login::Unknown };
-        let lookup = isolation::has_refused_datagram().then(|| lookup_hint(login));
+        let has_logged_in = traffic.logins > self.earlier_logins.get() || !self.project.db.is_sql();
+        let login = if has_logged_in { Login::Seen } else { Login::Unknown };
+        let lookup = isolation::has_refused_datagram().then(|| refusal_hints::lookup(login));
         text.extend(
-            refusal_hint(login)
+            refusal_hints::refusals(self.project)
                 .map(|it| format!("Isolation refused {it}"))
                 .or(lookup)
                 .map(|it| format!("\n{it}.")),
@@ -236,46 +217,6 @@ pub(super) fn advice_on_exit(process: &Process, status: ExitStatus) -> &'static 
     }
 }
 
-/// The connections that isolation has refused to any command, and what to do about them.
-pub(crate) fn refusals() -> Option<String> {
-    refusal_hint(Login::Unknown)
-}
-
-fn refusal_hint(login: Login) -> Option<String> {
-    let mut refused = isolation::refused();
-    refused.retain(|it| !GIVEN.lock().contains(&it.port()));
-    let advice = if refused.contains(&(Ipv4Addr::LOCALHOST, DEFAULT_REDIS_PORT).into()) {
-        format!(
-            ", or pass --redis-port {DEFAULT_REDIS_PORT}, so that Locklab's Redis answers there"
-        )
-    } else if refused.iter().any(|it| DEFAULT_SQL_PORTS.contains(&it.port())) {
-        ": DATABASE_URL, or DB_HOST and DB_PORT".to_owned()
-    } else {
-        let other = match login {
-            Login::Seen => {
-                "If it is a disposable local service, pass --allow-port: your commands then change \
-                 that service's real data"
-            }
-            Login::Unknown => "If it is no database, see Locklab's docs/check-app-security.md",
-        };
-        format!(
-            ", such as DATABASE_URL. If the server is a local Redis, pass --redis-port. {other}"
-        )
-    };
-    let refused = list(refused.iter().map(ToString::to_string).collect());
-    (!refused.is_empty())
-        .then(|| format!("a connection to {refused}. Point it at Locklab's variables{advice}"))
-}
-
-fn lookup_hint(login: Login) -> String {
-    let hint = "Your commands are isolated, so they cannot look up host names. Point them at \
-        DATABASE_URL, REDIS_URL and STUB_URL, and download what they need before the check";
-    match login {
-        Login::Seen => format!("{hint}. Otherwise, {}", isolation::OPT_OUT),
-        Login::Unknown => hint.to_owned(),
-    }
-}
-
 /// Tells of refused connections during `work`, which may retry them for minutes.
 pub(crate) async fn announcing_refusals<T>(
     context: &Context<'_>,
@@ -284,7 +225,7 @@ pub(crate) async fn announcing_refusals<T>(
     let mut earlier = None;
     with_ticks(work, || {
         // A port that accepts by the next tick was only starting.
-        if let Some(refused) = mem::replace(&mut earlier, refusals())
+        if let Some(refused) = mem::replace(&mut earlier, refusal_hints::refusals(context.project))
             .filter(|refused| Some(refused) == earlier.as_ref())
         {
             context.notify_once(&format!("Isolation refused {refused}."));
@@ -301,17 +242,6 @@ async fn with_ticks<T>(work: impl Future<Output = T>, mut tick: impl FnMut()) ->
             Err(_) => tick(),
         }
     }
-}
-
-/// A free port that no other process of this check has been given.
-pub(crate) fn reserve_port() -> Fallible<SocketAddr> {
-    for _ in 0..1_000 {
-        let address = SocketAddr::from((Ipv4Addr::LOCALHOST, rand::random_range(APP_PORTS)));
-        if TcpListener::bind(address).is_ok() && GIVEN.lock().insert(address.port()) {
-            return Ok(address);
-        }
-    }
-    inconclusive("there is no free port for the application")
 }
 
 /// A temporary folder, if the command of the application or the worker asks for a pid file.

@@ -13,8 +13,8 @@ use crate::app::{
         statement::dialect::Dialect,
     },
     project::{dotenv, rails_databases, settings::Project, text_file},
-    testbed::isolation,
 };
+use crate::engine::isolation;
 
 /// These take precedence over the variables that Locklab sets.
 pub(crate) const REMOVED: [&str; 5] =
@@ -221,13 +221,6 @@ fn dialect(scheme: &str) -> Option<Dialect> {
     postgres.or(is(&["mysql", "mariadb", "trilogy"]).then_some(Dialect::Mysql))
 }
 
-/// Whether a CI system runs this process. Some allocate a terminal, but are not interactive.
-#[must_use]
-pub fn is_ci() -> bool {
-    let is_set = |name| env::var(name).is_ok_and(|it| !["", "0", "false"].contains(&it.as_str()));
-    ["CI", "BUILD_NUMBER", "TEAMCITY_VERSION", "TF_BUILD"].into_iter().any(is_set)
-}
-
 /// The folder in which the user's programs cache data.
 pub(crate) fn cache_folder() -> Option<PathBuf> {
     absolute_path("XDG_CACHE_HOME").or_else(|| Some(absolute_path("HOME")?.join(".cache")))
@@ -282,13 +275,12 @@ fn names_server(name: &str, value: &str) -> bool {
 
 /// A warning if a variable or a file names a server that a command could still reach. It has no
 /// values, which may be secrets.
-#[must_use]
-pub fn dotenv_warning() -> Option<String> {
+fn dotenv_warning() -> Option<String> {
     let warnings = Vec::from_iter(variable_warnings().into_iter().chain(rails_warning()));
     (!warnings.is_empty()).then(|| warnings.join(" "))
 }
 
-/// Like [`dotenv_warning`], without the servers that isolation keeps the commands from.
+/// A warning about the servers that the commands may use, and that isolation does not keep them from.
 #[must_use]
 pub fn server_warning(project: &Project) -> Option<String> {
     if isolation::is_active() && project.allowed_ports.is_empty() {

@@ -47,8 +47,11 @@ use self::{
     scope::Scope, tree::Listing, workspace::Workspace,
 };
 use crate::{
-    app::{project::settings::Project, testbed::isolation},
-    engine::inconclusive::{Fallible, Inconclusive, inconclusive},
+    app::project::settings::Project,
+    engine::{
+        inconclusive::{Fallible, Inconclusive, inconclusive},
+        isolation,
+    },
 };
 
 /// What each folder held at one time.

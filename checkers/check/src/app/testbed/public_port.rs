@@ -5,8 +5,11 @@ use std::net::{Ipv4Addr, SocketAddr};
 use tokio::net::TcpListener;
 
 use crate::{
-    app::testbed::{commands, isolation},
-    engine::inconclusive::{Fallible, Inconclusive, inconclusive},
+    app::testbed::app_ports,
+    engine::{
+        inconclusive::{Fallible, Inconclusive, inconclusive},
+        isolation,
+    },
 };
 
 /// How many random ports are tried. One that is free inside the isolation may be in use outside.
@@ -21,7 +24,7 @@ pub(crate) async fn open(port: Option<u16>) -> Fallible<(SocketAddr, Vec<TcpList
         return Ok((address, listeners));
     }
     for _ in 0..ATTEMPTS {
-        let address = commands::reserve_port()?;
+        let address = app_ports::reserve_port()?;
         if let Ok(listeners) = isolation::listen_on_both_sides(address).await {
             return Ok((address, listeners));
         }

@@ -2,7 +2,7 @@
 
 use std::{
     io::{self, Write},
-    net::SocketAddr,
+    net::{Ipv4Addr, SocketAddr},
     sync::Arc,
 };
 
@@ -13,12 +13,12 @@ use crate::{
         model::{login::Login, statement::dialect::Dialect},
         project::server_url::ServerUrl,
         proxy::database_guard::{DatabaseGuard, Inventory},
-        testbed::{
-            database::{connection::Connection, mysql_dump, postgres},
-            isolation,
-        },
+        testbed::database::{connection::Connection, mysql_dump, postgres},
     },
-    engine::inconclusive::{Fallible, Inconclusive, inconclusive},
+    engine::{
+        inconclusive::{Fallible, Inconclusive, inconclusive},
+        isolation,
+    },
 };
 
 pub(crate) struct ExternalServer {
@@ -45,7 +45,9 @@ impl ExternalServer {
             "postgres".clone_into(&mut database);
         }
         let mut forwarder = JoinSet::new();
-        let address = isolation::forward(&mut forwarder, 0, (host, port)).await?;
+        let address =
+            isolation::forward(&mut forwarder, (Ipv4Addr::LOCALHOST, 0).into(), (host, port))
+                .await?;
         let login = Login { user, password, database, is_external: true, ..Login::default() };
         let inventory = inventory(login.url(dialect.into(), address, &login.database), dialect);
         let mut server = Self {

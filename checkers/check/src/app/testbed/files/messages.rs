@@ -6,7 +6,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use crate::{app::testbed::isolation::OPT_OUT, engine::text::list};
+use crate::engine::{isolation::OPT_OUT, text::list};
 
 pub(super) fn overlay_limits() -> String {
     format!(

@@ -20,14 +20,14 @@ use crate::{
         },
         proxy::{self, Protocol, RedisServer, gate::Gate},
         testbed::{
+            app_ports::reserve_port,
             checkpoints::Checkpoints,
-            commands::{Commands, announcing_refusals, pid_folder, reserve_port},
+            commands::{Commands, announcing_refusals, pid_folder},
             context::Context,
             database::{server::Server, store::Store, templates::Templates},
             environment::{Addresses, Environment},
             files::FileSnapshot,
             hooks::TraceId,
-            isolation,
             redis_dump::RedisDump,
             redis_seed::RedisSeed,
             seed::{Seed, SeedCache},
@@ -35,7 +35,10 @@ use crate::{
             worker_startup,
         },
     },
-    engine::inconclusive::{Fallible, Inconclusive, inconclusive},
+    engine::{
+        inconclusive::{Fallible, Inconclusive, inconclusive},
+        isolation,
+    },
 };
 
 impl<'a> Testbed<'a> {

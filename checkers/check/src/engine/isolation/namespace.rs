@@ -1,6 +1,7 @@
 //! Creates the namespaces, and sets up their loopback interface.
 
 use std::{
+    collections::BTreeSet,
     fs,
     io::{self, Read},
 };
@@ -65,9 +66,13 @@ fn has_net_admin() -> bool {
     mask.is_none_or(|mask| mask & CAP_NET_ADMIN != 0)
 }
 
-/// Moves this thread, and those that it starts, into an empty network.
-pub(super) fn enter_network() -> io::Result<()> {
+/// Moves this thread, and those that it starts, into an empty network. There, the kernel assigns
+/// none of the `outside_ports`, so that no server of Locklab's is taken for a service of the user's.
+pub(super) fn enter_network(outside_ports: &BTreeSet<u16>) -> io::Result<()> {
     unshare(CloneFlags::CLONE_NEWNET)?;
+    let ports = Vec::from_iter(outside_ports.iter().map(u16::to_string)).join(",");
+    // A container may have made the file read-only.
+    fs::write("/proc/sys/net/ipv4/ip_local_reserved_ports", ports).ok();
     let protocol = Protocol::from(libc::NETLINK_ROUTE);
     let socket = Socket::new(Domain::from(libc::AF_NETLINK), Type::RAW, Some(protocol))?;
     let up = libc::IFF_UP as u32;

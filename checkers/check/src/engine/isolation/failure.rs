@@ -2,7 +2,7 @@
 
 /// Each has the cause.
 #[derive(Debug)]
-pub(crate) enum Failure {
+pub(super) enum Failure {
     /// The process works as before.
     Unavailable(String),
     /// The process is half isolated, and cannot go on.
