@@ -92,7 +92,7 @@ export default guarded(function buy({ product, startAt }) {
   waitFor(startAt);
   const receipt = purchase(cart, `${product}-${Math.floor(buyer / 2)}`);
   countPurchase(cart, receipt);
-  deadlocks.add(receipt.wait_ms >= TTL_MS && receipt.contended !== false ? 1 : 0, cart.tags);
+  deadlocks.add(receipt.wait_ms >= TTL_MS && receipt.contended ? 1 : 0, cart.tags);
 });
 
 export function teardown({ product }) {

@@ -33,7 +33,6 @@ configMapGenerator:
       - lib/client.js
       - lib/columns.js
       - lib/config.js
-      - lib/contention.js
       - lib/endpoint-verdict.js
       - lib/endpoint.js
       - lib/errors.js

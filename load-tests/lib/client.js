@@ -91,7 +91,7 @@ export function tryMetrics() {
 }
 
 /**
- * The backends to which the server adds latency. There are none if it lacks this route.
+ * The backends to which the server adds latency. There are none if a proxy hides this route.
  * @returns {{name: string, baseline_ms: number, last_spike: ?{latency_ms: number, ends_in_ms: number}}[]}
  */
 export function tryAddedLatency() {

@@ -5,7 +5,6 @@ import { check } from 'k6';
 import exec from 'k6/execution';
 import { Counter, Gauge, Rate, Trend } from 'k6/metrics';
 
-import { metHeldLock } from './contention.js';
 import { NO_EXCEPTIONS } from './errors.js';
 
 /** How the shop decides a purchase. */
@@ -77,8 +76,9 @@ export function countPurchase({ tags }, receipt) {
   purchases.add(1, { ...tags, outcome });
   if (receipt.retries !== undefined) retries.add(receipt.retries, tags);
   if (decided) {
-    const isContended = metHeldLock(tags, receipt);
-    if (isContended !== null) contention.add(isContended, tags);
+    // The server omits this for strategies under which no purchase waits.
+    const isContended = receipt.contended;
+    if (typeof isContended === 'boolean') contention.add(isContended, tags);
     if (isContended) contendedWait.add(receipt.wait_ms, tags);
     if (isContended && outcome === 'busy') contendedBusy.add(1, tags);
     wait.add(receipt.wait_ms, tags);

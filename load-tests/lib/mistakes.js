@@ -34,11 +34,10 @@ export function chosenMistake() {
 
 /**
  * Ends the run unless the mistake applies to this strategy.
- * @param {{name: string, mistakes?: string[]}} strategy As the server describes it.
+ * @param {{name: string, mistakes: string[]}} strategy As the server describes it.
  * @param {string} mistake
  */
 export function requireMistake({ name, mistakes }, mistake) {
-  if (!mistakes) abort('this server is too old for MISTAKE: upgrade it');
   if (mistakes.includes(mistake)) return;
   const others = mistakes.length > 0 ? `, or one of: ${mistakes.join(' ')}` : '';
   abort(`MISTAKE=${mistake} does not apply to LOCK=${name}. Use LOCK=safe${others}`);

@@ -1,5 +1,5 @@
 // How long purchases waited inside Locklab, for its CPU and for its connection pools, by the server's own
-// histograms. An older server lacks some of them, and then nothing is counted.
+// histograms. Behind a proxy that hides `/metrics`, nothing is counted.
 
 import { Gauge } from 'k6/metrics';
 

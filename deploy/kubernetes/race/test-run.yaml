@@ -80,7 +80,6 @@ spec:
                   - {key: client.js, path: lib/client.js}
                   - {key: columns.js, path: lib/columns.js}
                   - {key: config.js, path: lib/config.js}
-                  - {key: contention.js, path: lib/contention.js}
                   - {key: endpoint-verdict.js, path: lib/endpoint-verdict.js}
                   - {key: endpoint.js, path: lib/endpoint.js}
                   - {key: errors.js, path: lib/errors.js}
