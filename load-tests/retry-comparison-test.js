@@ -38,8 +38,8 @@ const PARAMETERS = readParameters(
   { delay: '10ms', wait: '2s', base: '20ms', cap: '400ms' },
   { locks: [LOCK], policies: POLICIES },
 );
-const DELAY_MS = millisecondsOf('delay', PARAMETERS.delay);
-const WAIT_MS = millisecondsOf('wait', PARAMETERS.wait);
+const DELAY_MS = millisecondsOf(PARAMETERS.delay);
+const WAIT_MS = millisecondsOf(PARAMETERS.wait);
 const STOCK = wholeNumber('STOCK', 1e6, 1, 1e9);
 const HERD = herdOf(RATE);
 const IDEAL_FAIRNESS = 3 * (HERD - 1) / (2 * (2 * HERD - 1));

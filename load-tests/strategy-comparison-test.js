@@ -33,7 +33,7 @@ const PARAMETERS = readParameters(
   { delay: '5ms', ttl: '5s', retry: 'jitter', wait: '2s', base: '5ms', cap: '100ms' },
   { locks: LOCKS },
 );
-const [DELAY_MS, TTL_MS, WAIT_MS] = ['delay', 'ttl', 'wait'].map((name) => millisecondsOf(name, PARAMETERS[name]));
+const [DELAY_MS, TTL_MS, WAIT_MS] = ['delay', 'ttl', 'wait'].map((name) => millisecondsOf(PARAMETERS[name]));
 // Scarce, so that lost updates become oversold units; enough to last for nine tenths of the run.
 const STOCK = wholeNumber('STOCK', Math.ceil(0.9 * RATE * DURATION_S), 1, 1e9);
 

@@ -41,7 +41,7 @@ export function makeArrival(tags) {
  */
 export function makeShop({ rate, products = 100, overheadS = 0.2 }) {
   const count = wholeNumber('PRODUCTS', products, 1, 1000);
-  const workS = millisecondsOf('delay', MEMBERS.delay ?? 0) / 1000;
+  const workS = millisecondsOf(MEMBERS.delay ?? '0ms') / 1000;
   const schedule = new Schedule({ rate, products: count, workS, overheadS });
   /** What `bottleneckOf` needs of a load whose purchases were spread over at most `loadS` seconds. */
   const loadOf = ({ metrics, state }, loadS) => {

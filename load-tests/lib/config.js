@@ -108,17 +108,19 @@ export function percentage(name) {
   return ratio;
 }
 
-const UNIT_US = { us: 1, ms: 1e3, s: 1e6, m: 6e7 };
+export const UNIT_US = { us: 1, ms: 1e3, s: 1e6, m: 6e7 };
 const UNITS = '(the units are us, ms, s and m)';
 
 /**
  * @param {string} name
  * @param {string | undefined} fallback
  * @param {string} valid
- * @returns {string | undefined} A duration with a unit of UNIT_US, if any: `500µs` becomes `500us`.
+ * @returns {string | undefined} A duration with a unit of UNIT_US: `500µs` becomes `500us`. Only 0 may lack one.
  */
 function durationText(name, fallback, valid) {
   const value = setting(name, fallback, /^\d+(\.\d+)?( ?([uUµμmM]?[sS]|m|[mM][iI][nN]))?$/, `${valid} ${UNITS}`);
+  if (Number(value) === 0) return '0ms';
+  if (Number(value) > 0) throw new Error(`${name}=${value} needs a unit: it must be ${valid} ${UNITS}`);
   return value?.toLowerCase().replace(' ', '').replace(/[µμ]/, 'u').replace('min', 'm');
 }
 
@@ -142,32 +144,13 @@ export function seconds(name, fallback) {
   return wholeDuration(name, fallback, 's', '30s or 5m');
 }
 
-/** The unit in which the server reads a plain number. */
-export const DEFAULT_UNITS = { DELAY: 'microseconds', TTL: 'milliseconds' };
-
-/** A warning for each duration that has no unit. */
-export function unitNotes() {
-  return Object.entries(DEFAULT_UNITS)
-    .filter(([name]) => used.has(name) && Number(__ENV[name]) > 0)
-    .map(([name, unit]) => `${name}=${__ENV[name]} has no unit, so it is in ${unit}. Add us, ms or s.`);
-}
-
-/** A duration that is the server's to read: undefined when not given, so that its default holds. */
-export function serverDuration(name, fallback) {
-  const value = durationText(name, fallback, 'a duration such as 250us, 5ms or 2s');
-  return /^\d+$/.test(value) ? Number(value) : value;
-}
-
 /**
  * @param {string} name
  * @param {string} [fallback]
- * @returns {string | undefined} Like `serverDuration`, but a plain number is refused.
+ * @returns {string | undefined} A duration to send. Undefined when not given, so that the server's default holds.
  */
-export function durationWithUnit(name, fallback) {
-  const valid = 'a duration such as 5ms or 2s';
-  const value = durationText(name, fallback, valid);
-  if (/\d$/.test(value)) refuse(name, `${valid} ${UNITS}`);
-  return value;
+export function duration(name, fallback) {
+  return durationText(name, fallback, 'a duration such as 250us, 5ms or 2s');
 }
 
 /** A duration in milliseconds, for the scripts that calculate with it and not only send it. */

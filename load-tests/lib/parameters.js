@@ -1,11 +1,8 @@
 // Reads the variables that set purchase parameters, so that each means the same in every script.
 
-import { addNote, durationWithUnit, isSet, markIneffective, oneOf, serverDuration, text } from './config.js';
+import { addNote, duration, isSet, markIneffective, oneOf, text } from './config.js';
 import { POLICIES } from './policies.js';
-import { DEFAULTS, millisecondsOf } from './settings.js';
-
-/** The server's limit. With a `wait`, it is the default: the time ends the retries, and not their number. */
-const RETRIES_MAX = 1000;
+import { DEFAULTS, RETRIES_MAX, WAITING_DEFAULTS, millisecondsOf } from './settings.js';
 
 /** The strategies that take no lease, and those that never retry. */
 const WITHOUT_TTL = /^(none|((postgres|mysql)-)?(atomic|optimistic|row))$/;
@@ -16,8 +13,8 @@ const BLOCKING = /^(queue|layered|(postgres|mysql)-(atomic|optimistic|row))$/;
 /**
  * Members of a purchase's request. An undefined one is not sent, so the server's default applies.
  * @typedef {object} Parameters
- * @property {string | number} [delay]
- * @property {string | number} [ttl]
+ * @property {string} [delay]
+ * @property {string} [ttl]
  * @property {string} [retry]
  * @property {string} [wait]
  * @property {string} [base]
@@ -27,10 +24,10 @@ const BLOCKING = /^(queue|layered|(postgres|mysql)-(atomic|optimistic|row))$/;
 
 /**
  * @param {Parameters} defaults The script's own.
- * @returns {string}
+ * @returns {string} As over HTTP, WAIT alone makes purchases wait.
  */
-export function readRetry(defaults = {}) {
-  return oneOf('RETRY', POLICIES, defaults.retry ?? 'none');
+export function readRetry({ retry = DEFAULTS.retry } = {}) {
+  return oneOf('RETRY', POLICIES, retry === 'none' && isSet('WAIT') ? WAITING_DEFAULTS.retry : retry);
 }
 
 /**
@@ -38,10 +35,10 @@ export function readRetry(defaults = {}) {
  * @returns {Parameters} A cap that was not given is at least the base.
  */
 function readBackoff(defaults) {
-  const base = durationWithUnit('BASE', defaults.base);
-  const cap = durationWithUnit('CAP', defaults.cap);
+  const base = duration('BASE', defaults.base);
+  const cap = duration('CAP', defaults.cap);
   const first = base ?? DEFAULTS.base;
-  if (millisecondsOf('cap', cap ?? DEFAULTS.cap) >= millisecondsOf('base', first)) return { base, cap };
+  if (millisecondsOf(cap ?? DEFAULTS.cap) >= millisecondsOf(first)) return { base, cap };
   if (!isSet('CAP')) return { base, cap: first };
   addNote(`CAP is below the base of ${first}, so no retry waits longer than ${cap}.`);
   return { base, cap };
@@ -74,14 +71,14 @@ function markIneffectiveUnder(locks, policies) {
  * @returns {Parameters}
  */
 export function readParameters(defaults = {}, { locks = [], policies = [readRetry(defaults)] } = {}) {
-  const wait = durationWithUnit('WAIT', defaults.wait);
+  const wait = duration('WAIT', defaults.wait);
   const parameters = {
-    delay: serverDuration('DELAY', defaults.delay),
-    ttl: serverDuration('TTL', defaults.ttl),
+    delay: duration('DELAY', defaults.delay),
+    ttl: duration('TTL', defaults.ttl),
     retry: policies[0],
     wait,
     ...readBackoff(defaults),
-    max_retries: readMaxRetries() ?? (wait && RETRIES_MAX),
+    max_retries: readMaxRetries() ?? (wait && WAITING_DEFAULTS.max_retries),
   };
   markIneffectiveUnder(locks, policies);
   return parameters;

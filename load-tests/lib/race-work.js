@@ -25,5 +25,5 @@ export function affordsRaceWork(load, strategy, stock, { ttl, retry }) {
   const buysOnce = !load.isRepeated || (load.iterations === load.vus && !load.durationS);
   const turnsRivalsAway = strategy.steps?.includes('acquire') && retry === 'none';
   return !PRODUCT && stock === 1 && buysOnce && (load.vus <= WAITERS_MAX || Boolean(turnsRivalsAway)) &&
-    !isSet('WAIT') && (ttl === undefined || millisecondsOf('ttl', ttl) >= DEFAULT_TTL_MS);
+    !isSet('WAIT') && (ttl === undefined || millisecondsOf(ttl) >= DEFAULT_TTL_MS);
 }

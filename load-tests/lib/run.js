@@ -4,7 +4,7 @@
 import { SharedArray } from 'k6/data';
 import exec from 'k6/execution';
 
-import { GRAFANA_URL, RUN_ID, RUN_ID_PATTERN, RUN_ID_VALID, START_AT, ignoredNotes, unitNotes } from './config.js';
+import { GRAFANA_URL, RUN_ID, RUN_ID_PATTERN, RUN_ID_VALID, START_AT, ignoredNotes } from './config.js';
 import { flagProblem, ignoredFlagNotes } from './load-flags.js';
 
 // Init code runs once per VU, but fills a SharedArray once per run: all VUs see the same id.
@@ -53,7 +53,7 @@ export const ONCE = { scenarios: { once: { executor: 'per-vu-iterations', vus: 1
  * experiment, whose summary would not be true. Warns of ignored variables before a long run is wasted.
  */
 export function requireOwnOptions() {
-  if (!hasWarned) [...unitNotes(), ...ignoredNotes(), ...ignoredFlagNotes()].forEach((note) => console.warn(note));
+  if (!hasWarned) [...ignoredNotes(), ...ignoredFlagNotes()].forEach((note) => console.warn(note));
   hasWarned = true;
   if (flagProblem()) exec.test.abort(flagProblem());
   const { thresholds } = exec.test.options;

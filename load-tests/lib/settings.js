@@ -1,13 +1,16 @@
 // The parameters that a script's purchases run with: those that it sends, and the server's defaults for the rest.
 
-import { DEFAULT_UNITS } from './config.js';
+import { UNIT_US } from './config.js';
 
-/** The defaults of `/purchase`, which are the same in every version of the server. */
+/** The defaults of `/purchase`. */
 export const DEFAULTS = { delay: '1ms', ttl: '5s', retry: 'none', base: '100ms', cap: '2s', wait: '10s', max_retries: 15 };
+/** The server's limit on `max_retries`. */
+export const RETRIES_MAX = 1000;
+/** The defaults of a purchase that has a `wait`: the time ends its retries, and not their number. */
+export const WAITING_DEFAULTS = { retry: 'jitter', max_retries: RETRIES_MAX };
 const DURATIONS = ['delay', 'ttl', 'base', 'cap', 'wait'];
 /** What is bought, and under which strategy. A summary has that elsewhere. */
 const SUBJECTS = ['items', 'lock_strategy'];
-const UNITS_US = { us: 1, microseconds: 1, ms: 1e3, milliseconds: 1e3, s: 1e6, m: 6e7 };
 
 /** @typedef {Record<string, string | number | string[]>} Settings Durations are numbers, named as in `ttl_ms`. */
 
@@ -15,13 +18,12 @@ const UNITS_US = { us: 1, microseconds: 1, ms: 1e3, milliseconds: 1e3, s: 1e6, m
 const recorded = new Map();
 
 /**
- * @param {string} name
- * @param {string | number} duration
+ * @param {string} duration With its unit.
  * @returns {number}
  */
-export function millisecondsOf(name, duration) {
-  const [, number, unit] = /^([\d.]+)(\D*)$/.exec(String(duration));
-  return Math.round(number * UNITS_US[unit || DEFAULT_UNITS[name.toUpperCase()]]) / 1e3;
+export function millisecondsOf(duration) {
+  const [, number, unit] = /^([\d.]+)(\D+)$/.exec(duration);
+  return Math.round(number * UNIT_US[unit]) / 1e3;
 }
 
 /**
@@ -30,8 +32,9 @@ export function millisecondsOf(name, duration) {
  */
 export function recordSettings(members) {
   const sent = Object.entries(members).filter(([name, value]) => value !== undefined && !SUBJECTS.includes(name));
-  const settings = Object.fromEntries(Object.entries({ ...DEFAULTS, ...Object.fromEntries(sent) }).map(
-    ([name, value]) => (DURATIONS.includes(name) ? [`${name}_ms`, millisecondsOf(name, value)] : [name, value]),
+  const defaults = { ...DEFAULTS, ...(members.wait && WAITING_DEFAULTS) };
+  const settings = Object.fromEntries(Object.entries({ ...defaults, ...Object.fromEntries(sent) }).map(
+    ([name, value]) => (DURATIONS.includes(name) ? [`${name}_ms`, millisecondsOf(value)] : [name, value]),
   ));
   recorded.set(JSON.stringify(settings), settings);
 }

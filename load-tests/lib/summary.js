@@ -3,7 +3,7 @@
 
 import { bottleneckOf, cpuFacts } from './bottleneck.js';
 import { tryAddedLatency } from './client.js';
-import { LINK_URL, SHOWN_URL, ignoredNotes, text, unitNotes } from './config.js';
+import { LINK_URL, SHOWN_URL, ignoredNotes, text } from './config.js';
 import { ENOUGH, factsOf, statistic, thresholdsOf } from './facts.js';
 import { htmlOf } from './html.js';
 import { junitOf } from './junit.js';
@@ -70,7 +70,7 @@ export function summary(data, {
     notes: [
       ...(hasDropped ? [droppedNote(bottleneck)] : []), ...(bottleneck?.notes ?? []), ...shedNotes(data.metrics),
       ...notes, ...missingStats(data.options),
-      ...unitNotes(), ...ignoredNotes(), ...ignoredFlagNotes(),
+      ...ignoredNotes(), ...ignoredFlagNotes(),
     ],
   };
   const outputs = { stdout: `\n${textOf(shown)}` };
