@@ -17,12 +17,12 @@ import {
 } from './lib/metrics.js';
 import { namesOf, uniqueProduct } from './lib/products.js';
 import { runOptions } from './lib/run.js';
-import { requireStrategy } from './lib/strategies.js';
+import { chosenLock, requireStrategy } from './lib/strategies.js';
 import { summaryOfOne } from './lib/summary.js';
 import { counted, ms } from './lib/text.js';
 import { salesUnderLoadOf } from './lib/verdicts.js';
 
-const LOCK = word('LOCK', 'safe');
+const LOCK = chosenLock();
 const STEP = word('STEP', 'after-acquire');
 const TTL_MS = milliseconds('TTL', '2s');
 // What an expired lock may take to be noticed: a poll, a purchase, and a machine that is busy.

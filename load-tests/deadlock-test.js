@@ -6,7 +6,7 @@ import { check } from 'k6';
 import { Counter } from 'k6/metrics';
 
 import { makeOrder, purchase, readLedgers, reset } from './lib/client.js';
-import { milliseconds, oneOf, wholeNumber, word } from './lib/config.js';
+import { milliseconds, oneOf, wholeNumber } from './lib/config.js';
 import { guarded } from './lib/errors.js';
 import { factsOf, statistic } from './lib/facts.js';
 import { registerOptions } from './lib/load-flags.js';
@@ -16,11 +16,11 @@ import {
 import { uniqueProduct } from './lib/products.js';
 import { runOptions } from './lib/run.js';
 import { startFor, waitFor } from './lib/start.js';
-import { requireStrategy } from './lib/strategies.js';
+import { chosenLock, requireStrategy } from './lib/strategies.js';
 import { summaryOfOne } from './lib/summary.js';
 import { counted } from './lib/text.js';
 
-const LOCK = word('LOCK', 'safe');
+const LOCK = chosenLock();
 const ORDER = oneOf('ORDER', ['sorted', 'given'], 'sorted');
 const PAIRS = wholeNumber('PAIRS', 5, 1, 500);
 const TTL_MS = milliseconds('TTL', '4s');

@@ -128,8 +128,8 @@ function tagsOf(phase) {
 
 /** @returns {SetupData} */
 export function setup() {
-  if (exec.test.options.scenarios.default) {
-    exec.test.abort('Omit --vus, --duration, --iterations and --stage: this script has its own scenarios');
+  if (NAMES.some((name) => !exec.test.options.scenarios[name])) {
+    exec.test.abort('Omit --vus, --duration, --iterations, --stage and --scenario: this script has its own scenarios');
   }
   const run = `demo-${Math.random().toString(36).slice(2, 10)}`;
   for (const name of NAMES) {

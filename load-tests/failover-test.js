@@ -9,7 +9,7 @@ import exec from 'k6/execution';
 import { Counter } from 'k6/metrics';
 
 import { isKept, isProductLost, makeOrder, purchase, readLedgers, reset } from './lib/client.js';
-import { seconds, wholeNumber, word } from './lib/config.js';
+import { seconds, wholeNumber } from './lib/config.js';
 import { guarded } from './lib/errors.js';
 import { factsOf, statistic } from './lib/facts.js';
 import { registerOptions } from './lib/load-flags.js';
@@ -19,12 +19,12 @@ import {
 import { readParameters } from './lib/parameters.js';
 import { uniqueProduct } from './lib/products.js';
 import { runOptions } from './lib/run.js';
-import { requireStrategy } from './lib/strategies.js';
+import { chosenLock, requireStrategy } from './lib/strategies.js';
 import { summaryOfOne } from './lib/summary.js';
 import { counted } from './lib/text.js';
 import { NO_RECOVERY, salesUnderLoadOf } from './lib/verdicts.js';
 
-const LOCK = word('LOCK', 'safe');
+const LOCK = chosenLock();
 const VUS = wholeNumber('VUS', 5, 1, 10000);
 const DURATION_S = seconds('DURATION', '30s');
 // The server has to remember each purchase for so long, which takes memory.

@@ -90,9 +90,6 @@ export function handleSummary(data) {
   const offered = load ? `${loadText(load)} in a closed loop` : `${RATE} purchases/s for ${DURATION_S} s`;
   const loopNotes = load ? ['A closed loop slows down with the server, which hides tail latency. ' +
     'For a constant arrival rate, use -e RATE=… -e DURATION=… instead of k6\'s flags.'] : [];
-  if (load && load.iterations === load.vus) {
-    loopNotes.unshift('One purchase per client does not measure throughput. With --vus, also set --duration.');
-  }
   return summaryOfOne(data, {
     experiment: `high-load-test: ${offered}, ${SHOP.about}`,
     ...SHOP.summary(data, loadS, loopNotes),

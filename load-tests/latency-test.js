@@ -79,8 +79,8 @@ function request(method, path) {
 
 /** @returns {{product: string, baselineMs: number}} */
 export function setup() {
-  if (exec.test.options.scenarios.default) {
-    exec.test.abort('Omit --vus, --duration, --iterations and --stage: this script has its own scenarios');
+  if (PHASES.some((name) => !exec.test.options.scenarios[name])) {
+    exec.test.abort('Omit --vus, --duration, --iterations, --stage and --scenario: this script has its own scenarios');
   }
   const redis = request('GET', '/latency').json().backends.find(({ name }) => name === 'redis');
   if (!redis) exec.test.abort(`The server cannot delay Redis. ${RESTART}`);

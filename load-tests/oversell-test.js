@@ -2,7 +2,7 @@
 // sold is read from the server's ledger, because lost updates hide an oversell from the stock.
 
 import { makeOrder, purchaseConcurrently } from './lib/client.js';
-import { wholeNumber, word } from './lib/config.js';
+import { wholeNumber } from './lib/config.js';
 import { guarded } from './lib/errors.js';
 import { registerOptions } from './lib/load-flags.js';
 import { allOf, countPurchase, everyVu, reportOnly } from './lib/metrics.js';
@@ -13,9 +13,9 @@ import { CLIENTS_MAX, joinRace, raceLoad, raceStart, requireRaceLoad } from './l
 import { overlapThresholds, summaryOfRace } from './lib/race-summary.js';
 import { QUEUE_WAIT, RACE_WORK, affordsRaceWork } from './lib/race-work.js';
 import { runOptions } from './lib/run.js';
-import { requireStrategy } from './lib/strategies.js';
+import { chosenLock, requireStrategy } from './lib/strategies.js';
 
-const LOCK = word('LOCK', 'safe');
+const LOCK = chosenLock();
 const MISTAKE = chosenMistake();
 const VUS = wholeNumber('VUS', 50, 2, CLIENTS_MAX);
 const STOCK = ownStock(1);

@@ -11,7 +11,7 @@ import exec from 'k6/execution';
 import { Counter } from 'k6/metrics';
 
 import { makeOrder, purchase, readLedgers, reset } from './lib/client.js';
-import { seconds, someOf, wholeNumber, word } from './lib/config.js';
+import { seconds, someOf, wholeNumber } from './lib/config.js';
 import * as column from './lib/columns.js';
 import { guarded } from './lib/errors.js';
 import { statistic } from './lib/facts.js';
@@ -25,12 +25,12 @@ import { POLICIES as ALL, SHARED_LEASES } from './lib/policies.js';
 import { uniqueProduct } from './lib/products.js';
 import { runOptions } from './lib/run.js';
 import { millisecondsOf } from './lib/settings.js';
-import { requireStrategy } from './lib/strategies.js';
+import { chosenLock, requireStrategy } from './lib/strategies.js';
 import { summaryOfMany } from './lib/summary.js';
 import { cellOf, counted } from './lib/text.js';
 import { winnerOf } from './lib/winner.js';
 
-const LOCK = word('LOCK', 'safe');
+const LOCK = chosenLock();
 const POLICIES = someOf('POLICIES', ALL) || ALL;
 const RATE = wholeNumber('RATE', 20, LEAST_RATE, 10000);
 const DURATION_S = seconds('DURATION', '10s');

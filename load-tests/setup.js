@@ -1,14 +1,14 @@
 // The setup of a race from several machines, once for all of them: puts on sale what PRODUCT names.
 
 import { reset } from './lib/client.js';
-import { PRODUCT, wholeNumber, word } from './lib/config.js';
+import { PRODUCT, wholeNumber } from './lib/config.js';
 import { registerOptions } from './lib/load-flags.js';
 import { reportOnly } from './lib/metrics.js';
 import { commonNames } from './lib/products.js';
 import { ONCE, runOptions } from './lib/run.js';
-import { requireStrategy } from './lib/strategies.js';
+import { chosenLock, requireStrategy } from './lib/strategies.js';
 
-const LOCK = word('LOCK', 'safe');
+const LOCK = chosenLock();
 const STOCK = wholeNumber('STOCK', 1, 1, 1e9);
 const NAMES = commonNames();
 

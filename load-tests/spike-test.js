@@ -13,6 +13,7 @@ import { salesUnderLoadOf } from './lib/verdicts.js';
 
 const RATE = wholeNumber('RATE', 50, 1, 1e5);
 const SPIKE_RATE = wholeNumber('SPIKE_RATE', 500, 1, 1e5);
+if (SPIKE_RATE <= RATE) throw new Error(`SPIKE_RATE must be above RATE, not ${SPIKE_RATE} with ${RATE}`);
 /** Of each of the three. */
 const DURATION_S = seconds('DURATION', '10s');
 const P95_MS = wholeNumber('P95_MS', 500, 1, 60000);
@@ -93,7 +94,6 @@ export function handleSummary(data) {
     ],
     ...SHOP.summary(data, 3 * DURATION_S + 2 * EDGE_S),
     passed: () => `p95 was under ${P95_MS} ms before and after the spike; ` +
-      salesUnderLoadOf(data.metrics) +
-      `${SPIKE_RATE > RATE ? '' : '; there was no spike, because SPIKE_RATE is not above RATE'}`,
+      salesUnderLoadOf(data.metrics),
   });
 }

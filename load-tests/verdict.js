@@ -4,17 +4,18 @@
 import { Counter } from 'k6/metrics';
 
 import { readLedgers, tryHistory } from './lib/client.js';
-import { PRODUCT, word } from './lib/config.js';
+import { PRODUCT } from './lib/config.js';
 import { guarded } from './lib/errors.js';
 import { statistic } from './lib/facts.js';
 import { registerOptions } from './lib/load-flags.js';
 import { allOf, countLedger, ledgerThresholds, reportOnly } from './lib/metrics.js';
 import { commonNames } from './lib/products.js';
 import { ONCE, requireOwnOptions, runOptions } from './lib/run.js';
+import { chosenLock } from './lib/strategies.js';
 import { summaryOfLedgers } from './lib/summary.js';
 import { untestedInHistory } from './lib/untested.js';
 
-const LOCK = word('LOCK', 'safe');
+const LOCK = chosenLock();
 const NAMES = commonNames();
 
 /** Products whose history has a purchase that another one turned away. The first ends the search. */

@@ -4,7 +4,7 @@ import exec from 'k6/execution';
 import { Counter, Gauge } from 'k6/metrics';
 
 import { makeOrder, purchase } from './client.js';
-import { PRODUCT, wholeNumber, word } from './config.js';
+import { PRODUCT, wholeNumber } from './config.js';
 import { factsOf, statistic } from './facts.js';
 import { flagLoad } from './load-flags.js';
 import { countPurchase } from './metrics.js';
@@ -15,10 +15,10 @@ import { ARRIVALS, IS_POISSON, Schedule } from './schedule.js';
 import { countServerWaits, readServerWaits } from './server-waits.js';
 import { millisecondsOf } from './settings.js';
 import { startIn } from './start.js';
-import { requireStrategy } from './strategies.js';
+import { chosenLock, requireStrategy } from './strategies.js';
 import { counted, percent } from './text.js';
 
-export const LOCK = word('LOCK', 'safe');
+export const LOCK = chosenLock();
 
 const STOCK = ownStock(1e6);
 const MEMBERS = { lock_strategy: LOCK, ...readParameters({}, { locks: [LOCK] }) };

@@ -3,7 +3,7 @@
 import { sleep } from 'k6';
 import http from 'k6/http';
 
-import { ADMIN_TOKEN, BASE_URL, SHOWN_URL, withoutPassword } from './config.js';
+import { ADMIN_TOKEN, BASE_URL, SHOWN_URL, isSet, withoutPassword } from './config.js';
 import { abort } from './errors.js';
 import { productPath } from './paths.js';
 import { runId } from './run.js';
@@ -147,6 +147,8 @@ function markUsed(response) {
  * settings of the orders that init code or `handleSummary` makes.
  */
 export function makeOrder(members, tags = {}) {
+  // A pass would seem to vouch for a mistake that no purchase made.
+  if (isSet('MISTAKE') && !members.mistake) throw new Error('only oversell-test.js makes a MISTAKE: run that script, or unset MISTAKE');
   recordSettings(members);
   // Serialised once, since that would cost the load generator a tenth of its speed.
   const body = JSON.stringify({ product_id: members.items ? undefined : '{product}', ...members });

@@ -2,7 +2,7 @@
 // stops the run here, before any request is sent: a typo must not become a different experiment.
 // The names avoid k6's own (K6_VUS, K6_DURATION, …): load-flags.js reads those.
 
-import { COMMON_VARIABLES, VARIABLES, misnamed } from './variable-names.js';
+import { COUNTERPARTS, VARIABLES, misnamed } from './variable-names.js';
 
 /** An address, without the user and password that it may have. */
 export function withoutPassword(url) {
@@ -18,10 +18,28 @@ const used = new Set();
 /** Why a variable that was read has no effect, by its name. */
 const reasons = new Map();
 const notes = new Set();
+/** @type {Map<string, {fits: (value: string) => boolean, fallback?: string}>} What each variable that was read takes. */
+const domains = new Map();
 
-function read(name) {
+/**
+ * @param {string} name
+ * @param {string | undefined} fallback
+ * @param {(value: string) => boolean} fits Whether a value is meant for this variable, if it is set under another name.
+ * @returns {string | undefined} An empty variable counts as not given.
+ */
+function read(name, fallback, fits) {
   used.add(name);
-  return __ENV[name];
+  domains.set(name, { fits, fallback });
+  return __ENV[name] || fallback;
+}
+
+/**
+ * For a variable that was read as text, and whose values another module knows.
+ * @param {string} name
+ * @param {(value: string) => boolean} fits
+ */
+export function restrict(name, fits) {
+  if (domains.has(name)) domains.get(name).fits = fits;
 }
 
 /** For PRODUCT and START_AT, which this file parses for every script: the module that acts on one says so. */
@@ -61,17 +79,41 @@ export function addNote(note) {
   notes.add(note);
 }
 
+/** @returns {string[]} The variables that are set, but only for other scripts. */
+function unusedVariables() {
+  return VARIABLES.filter((name) => isSet(name) && !used.has(name));
+}
+
+/** @returns {{name: string, meant: string | null}[]} The names that are set, and only resemble a variable. */
+function strayVariables() {
+  return misnamed(Object.keys(__ENV).filter(isSet));
+}
+
+/**
+ * k6 does not say whether a variable came from `-e` or from the shell. So a value that does not fit is taken for
+ * another program's.
+ * @returns {string | undefined} The setting that was given under the wrong name, so that a default would replace it.
+ */
+export function misnamedProblem() {
+  const others = unusedVariables().map((name) => ({ name, meant: name }));
+  for (const { name, meant } of [...strayVariables(), ...others]) {
+    const value = __ENV[name];
+    const variable = [meant, ...(COUNTERPARTS[meant] ?? [])].find((it) => used.has(it));
+    const { fits, fallback } = domains.get(variable) ?? {};
+    if (fits?.(value) && !isSet(variable) && value.toLowerCase() !== fallback) {
+      return `this script does not read ${name}. Set ${variable} instead, or unset ${name}`;
+    }
+  }
+  return undefined;
+}
+
 /** Lines about the variables that are set but have no effect, or not all of it. No errors: shells share them. */
 export function ignoredNotes() {
-  const unused = VARIABLES.filter((name) => isSet(name) && !used.has(name));
-  const strays = misnamed(Object.keys(__ENV).filter(isSet));
-  const ignored = [...unused, ...strays.map(({ name }) => name)];
-  const fixes = strays.filter(({ meant }) => used.has(meant) || COMMON_VARIABLES.includes(meant))
-    .map(({ name, meant }) => `Instead of ${name}, set ${meant}.`);
+  const unused = unusedVariables();
+  const ignored = [...unused, ...strayVariables().map(({ name }) => name)];
   return [
     ...(ignored.length > 0 ? [`Ignored, because this run does not use them: ${ignored.join(', ')}.`] : []),
     ...new Set(unused.map((name) => reasons.get(name)).filter(Boolean)),
-    ...fixes,
     ...notes,
   ];
 }
@@ -83,7 +125,7 @@ function refuse(name, valid) {
 
 /** The value as text; an empty variable counts as not given. */
 function setting(name, fallback, pattern, valid) {
-  const value = read(name) || fallback;
+  const value = read(name, fallback, (it) => pattern.test(it));
   if (value !== undefined && !pattern.test(value)) refuse(name, valid);
   return value;
 }
@@ -105,6 +147,7 @@ export function percentage(name) {
   const value = setting(name, undefined, /^\d+(\.\d+)?%$/, valid);
   const ratio = value && Number(value.replace('%', 'e-2'));
   if (ratio > 1) refuse(name, valid);
+  restrict(name, (it) => /^\d+(\.\d+)?%?$/.test(it));
   return ratio;
 }
 
@@ -158,10 +201,29 @@ export function milliseconds(name, fallback) {
   return wholeDuration(name, fallback, 'ms', '5ms or 2s');
 }
 
+/**
+ * @param {string} value
+ * @returns {string[]} As the server parses a list: split at commas, trim, drop empty items.
+ */
+function itemsOf(value) {
+  return value.split(',').map((it) => it.trim()).filter(Boolean);
+}
+
+/**
+ * @param {string[]} words
+ * @returns {(value: string) => boolean} Whether a value is one of these words, or a list of them, in any case.
+ */
+export function listsOnly(words) {
+  return (value) => {
+    const items = itemsOf(value.toLowerCase());
+    return items.length > 0 && items.every((item) => words.some((it) => it.toLowerCase() === item));
+  };
+}
+
 /** One of a few words, in any case. */
 export function oneOf(name, words, fallback) {
-  const value = (read(name) || fallback)?.toLowerCase();
-  return words.find((it) => it.toLowerCase() === value) ?? refuse(name, `one of: ${words.join(' ')}`);
+  const find = (value) => words.find((it) => it.toLowerCase() === value?.toLowerCase());
+  return find(read(name, fallback, listsOnly(words))) ?? refuse(name, `one of: ${words.join(' ')}`);
 }
 
 /**
@@ -173,15 +235,15 @@ export function word(name, fallback) {
   return text(name, fallback).toLowerCase();
 }
 
-/** Parses every list variable as the server does: split at commas, trim, drop empty items. */
-export function list(name) {
-  const items = (read(name) || '').split(',').map((it) => it.trim()).filter(Boolean);
+/** The items of a list; undefined if it has none. */
+export function list(name, fits = () => true) {
+  const items = itemsOf(read(name, undefined, fits) ?? '');
   return items.length > 0 ? items : undefined;
 }
 
 /** Some of a few words, with commas between them, in the order given; undefined when not given. */
 export function someOf(name, words) {
-  const chosen = list(name)?.map((it) => it.toLowerCase());
+  const chosen = list(name, listsOnly(words))?.map((it) => it.toLowerCase());
   if (chosen && chosen.some((it, i) => !words.includes(it) || chosen.indexOf(it) !== i)) {
     refuse(name, `a comma-separated list of ${words.join(',')}, without duplicates`);
   }
@@ -225,3 +287,5 @@ const startAt = setting(
 /** When all machines begin, in milliseconds since 1970; undefined for as soon as possible. */
 export const START_AT = startAt && startAt * 1000;
 used.clear();
+// A URL with a path is that of your-endpoint-test.js.
+restrict('BASE_URL', (it) => /^https?:\/\/[^/]+\/*$/.test(it));

@@ -79,15 +79,16 @@ function variablesHint() {
 
 /** Why the script cannot run with these flags, if it cannot. */
 export function flagProblem() {
-  return flagLoad() && !script.followsScenario &&
-    `${script.unless ? `with ${script.unless}, ` : ''}this script has its own scenarios: ` +
-    'remove --vus, --iterations, --duration, --stage, --once and their ' +
-    `K6_* variables. ${variablesHint()}`;
-}
-
-/** A line about a --vus that has no effect, of which k6 before 2.1 says nothing. */
-export function ignoredFlagNotes() {
-  if (flagVus() === undefined || flagLoad() || script.followsVus) return [];
-  const unless = script.followsScenario ? ' without --duration or --iterations' : '';
-  return [`This script ignores --vus and K6_VUS${unless}. ${variablesHint()}`];
+  const load = flagLoad();
+  // Before k6 2.1, --vus alone leaves the scenarios as they are.
+  const hasVusAlone = !load && flagVus() !== undefined;
+  if ((load || hasVusAlone) && !script.followsScenario) {
+    return `${script.unless ? `with ${script.unless}, ` : ''}this script has its own scenarios: ` +
+      `remove --vus, --iterations, --duration, --stage, --once and their K6_* variables. ${variablesHint()}`;
+  }
+  if ((hasVusAlone || (load && load.iterations === load.vus)) && !script.followsVus) {
+    return 'one purchase per client measures no throughput: set --duration, or more --iterations than --vus';
+  }
+  const missing = load ? [] : [...script.sizes.keys()].filter((name) => !exec.test.options.scenarios[name]);
+  return missing.length > 0 && `this script needs all of its scenarios, but lacks ${missing.join(', ')}: remove --scenario`;
 }

@@ -3,7 +3,7 @@
 import { Counter } from 'k6/metrics';
 
 import { readHistory } from './client.js';
-import { oneOf, text } from './config.js';
+import { listsOnly, oneOf, restrict, text } from './config.js';
 import { abort } from './errors.js';
 
 /**
@@ -29,7 +29,10 @@ const failedOpen = new Counter('purchases_failed_open');
 
 /** @returns {string | undefined} */
 export function chosenMistake() {
-  return text('MISTAKE') && oneOf('MISTAKE', Object.keys(MISTAKES));
+  const names = Object.keys(MISTAKES);
+  const mistake = text('MISTAKE') && oneOf('MISTAKE', names);
+  restrict('MISTAKE', listsOnly(names));
+  return mistake;
 }
 
 /**

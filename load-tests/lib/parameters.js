@@ -1,6 +1,6 @@
 // Reads the variables that set purchase parameters, so that each means the same in every script.
 
-import { addNote, duration, isSet, markIneffective, oneOf, text } from './config.js';
+import { addNote, duration, isSet, markIneffective, oneOf, restrict, text, wholeNumber } from './config.js';
 import { POLICIES } from './policies.js';
 import { DEFAULTS, RETRIES_MAX, WAITING_DEFAULTS, millisecondsOf } from './settings.js';
 
@@ -44,11 +44,12 @@ function readBackoff(defaults) {
   return { base, cap };
 }
 
-/** @returns {number | undefined} An invalid value is no error, because other programs use this name too. */
+/** @returns {number | undefined} A word is no error, because other programs use this name too. */
 function readMaxRetries() {
   const value = text('MAX_RETRIES', undefined, /[^]/);
-  if (/^\d+(e\d)?$/.test(value) && Number(value) <= RETRIES_MAX) return Number(value);
-  markIneffective(['MAX_RETRIES'], `MAX_RETRIES must be a whole number from 0 to ${RETRIES_MAX}.`);
+  if (/^-?\d/.test(value)) return wholeNumber('MAX_RETRIES', undefined, 0, RETRIES_MAX);
+  restrict('MAX_RETRIES', (it) => /^\d+$/.test(it));
+  if (value) markIneffective(['MAX_RETRIES'], `MAX_RETRIES must be a whole number from 0 to ${RETRIES_MAX}.`);
   return undefined;
 }
 
@@ -62,7 +63,12 @@ function markIneffectiveUnder(locks, policies) {
   const retries = policies.some((it) => it !== 'none');
   if (all(WITHOUT_TTL)) markIneffective(['TTL'], 'No strategy of this run has a TTL.');
   if (all(WITHOUT_RETRIES)) markIneffective(retries ? [...limits, 'RETRY'] : limits, 'No strategy of this run retries.');
-  else if (!retries) markIneffective(limits, 'No purchase retries without a policy, such as RETRY=jitter.');
+  if (all(WITHOUT_RETRIES) || retries) return;
+  const backoff = ['BASE', 'CAP'].find(isSet);
+  if (backoff && !isSet('RETRY') && !isSet('POLICIES')) {
+    throw new Error(`${backoff} needs a retry policy: set RETRY, such as RETRY=jitter, or unset ${backoff}`);
+  }
+  markIneffective(limits, 'No purchase retries without a policy, such as RETRY=jitter.');
 }
 
 /**

@@ -9,6 +9,7 @@ import { countLedger, ledgerThresholds } from './metrics.js';
 import { isShare } from './run.js';
 
 markUsed('PRODUCT');
+markUsed('BASE_URL');
 
 function madeUp() {
   return `k6-${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 10)}`;

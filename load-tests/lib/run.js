@@ -4,8 +4,8 @@
 import { SharedArray } from 'k6/data';
 import exec from 'k6/execution';
 
-import { GRAFANA_URL, RUN_ID, RUN_ID_PATTERN, RUN_ID_VALID, START_AT, ignoredNotes } from './config.js';
-import { flagProblem, ignoredFlagNotes } from './load-flags.js';
+import { GRAFANA_URL, RUN_ID, RUN_ID_PATTERN, RUN_ID_VALID, START_AT, ignoredNotes, misnamedProblem } from './config.js';
+import { flagProblem } from './load-flags.js';
 
 // Init code runs once per VU, but fills a SharedArray once per run: all VUs see the same id.
 const [run] = new SharedArray('run', () => {
@@ -49,11 +49,12 @@ export function isShare() {
 export const ONCE = { scenarios: { once: { executor: 'per-vu-iterations', vus: 1, iterations: 1 } } };
 
 /**
- * Ends the run if k6 was told of other scenarios or thresholds than the script can run: it would be another
- * experiment, whose summary would not be true. Warns of ignored variables before a long run is wasted.
+ * Ends the run if k6 was told of other settings, scenarios or thresholds than the script can run: it would be
+ * another experiment, whose summary would not be true. Warns of ignored variables before a long run is wasted.
  */
 export function requireOwnOptions() {
-  if (!hasWarned) [...ignoredNotes(), ...ignoredFlagNotes()].forEach((note) => console.warn(note));
+  if (misnamedProblem()) throw new Error(misnamedProblem());
+  if (!hasWarned) ignoredNotes().forEach((note) => console.warn(note));
   hasWarned = true;
   if (flagProblem()) exec.test.abort(flagProblem());
   const { thresholds } = exec.test.options;

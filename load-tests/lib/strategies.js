@@ -4,7 +4,7 @@
 import exec from 'k6/execution';
 
 import { listStrategies } from './client.js';
-import { list, someOf } from './config.js';
+import { list, listsOnly, markUnused, misnamedProblem, restrict, someOf, word } from './config.js';
 import { requireOwnOptions } from './run.js';
 
 const KNOWN = [
@@ -16,6 +16,13 @@ const NAME = /^[a-z][a-z0-9-]*$/;
 let chosen;
 let variable;
 
+/** @returns {string} The strategy of a script that runs one. Only the server knows whether the name is valid. */
+export function chosenLock() {
+  const lock = word('LOCK', 'safe');
+  restrict('LOCK', listsOnly(KNOWN));
+  return lock;
+}
+
 /**
  * The strategies that LOCKS names, or the one that LOCK does, as in the other scripts; all of them, or
  * those of the script, if neither is given.
@@ -25,6 +32,9 @@ export function chosenLocks(fallback = KNOWN) {
   // Only the server knows its added strategies, so setup checks those names.
   const added = (list(variable) || []).map((name) => name.toLowerCase()).filter((name) => isAdded(name) && NAME.test(name));
   chosen = someOf(variable, [...KNOWN, ...new Set(added)]);
+  // Either selects the strategies, so a run that has one lacks neither.
+  if (chosen) markUnused(variable === 'LOCK' ? 'LOCKS' : 'LOCK');
+  else restrict('LOCKS', listsOnly(KNOWN));
   return chosen || fallback;
 }
 
@@ -39,7 +49,12 @@ export function isAdded(name) {
 /** @returns {object[]} The server's strategies. Throws if LOCKS has a name that is no strategy at all. */
 function offeredStrategies() {
   const offered = listStrategies();
-  if (chosen) someOf(variable, [...KNOWN, ...offered.map((it) => it.name).filter(isAdded)]);
+  const names = [...KNOWN, ...offered.map((it) => it.name).filter(isAdded)];
+  if (chosen) someOf(variable, names);
+  // A misnamed variable may name an added strategy.
+  restrict('LOCK', listsOnly(names));
+  restrict('LOCKS', listsOnly(names));
+  if (misnamedProblem()) throw new Error(misnamedProblem());
   return offered;
 }
 
@@ -58,7 +73,7 @@ export function requireStrategy(name) {
   return strategy;
 }
 
-/** These as the server describes them. Those that are not available there are left out of the run. */
+/** These as the server describes them. Unavailable ones are left out of the run, unless the user named them. */
 export function requireStrategies(locks) {
   requireOwnOptions();
   const offered = offeredStrategies();
@@ -72,7 +87,12 @@ export function requireStrategies(locks) {
       'Add them to load-tests/lib/strategies.js, or select strategies with LOCKS');
   }
   const strategies = locks.map((name) => offered.find((it) => it.name === name));
-  strategies.filter((it) => !it.available).forEach(({ name, reason }) => {
+  const unavailable = strategies.filter((it) => !it.available);
+  if (chosen && unavailable.length > 0) {
+    const causes = unavailable.map(({ name, reason }) => `${name} (${reason})`);
+    exec.test.abort(`${variable} names what is not available on this server: ${causes.join(', ')}`);
+  }
+  unavailable.forEach(({ name, reason }) => {
     console.warn(`${name} is skipped, because it is not available on this server: ${reason}`);
   });
   if (!strategies.some((it) => it.available)) {

@@ -3,11 +3,11 @@
 
 import { bottleneckOf, cpuFacts } from './bottleneck.js';
 import { tryAddedLatency } from './client.js';
-import { LINK_URL, SHOWN_URL, ignoredNotes, text } from './config.js';
+import { LINK_URL, SHOWN_URL, ignoredNotes, misnamedProblem, text } from './config.js';
 import { ENOUGH, factsOf, statistic, thresholdsOf } from './facts.js';
 import { htmlOf } from './html.js';
 import { junitOf } from './junit.js';
-import { flagLoad, flagProblem, ignoredFlagNotes } from './load-flags.js';
+import { flagLoad, flagProblem } from './load-flags.js';
 import { productPath } from './paths.js';
 import { TREND_STATS, grafanaLink, runId } from './run.js';
 import { allSettings } from './settings.js';
@@ -40,8 +40,8 @@ export function summary(data, {
   // Other scripts make their clients contend on purpose, and have a bottleneck only if their load fell behind.
   const bottleneck = load || hasDropped ? bottleneckOf(data.metrics, { lock, load }) : null;
   const verdict = verdictOf(data, {
-    crossed, measured, lock, load, bottleneck, abortCause: flagProblem() || abortCause, passed, failed, inconclusive,
-    untested,
+    crossed, measured, load, bottleneck, passed, failed, inconclusive, untested,
+    abortCause: (!measured && misnamedProblem()) || flagProblem() || abortCause,
   });
   const best = winner && verdict.startsWith('PASS') ? winner() : null;
   const report = {
@@ -69,8 +69,7 @@ export function summary(data, {
     table: measured ? whole : null,
     notes: [
       ...(hasDropped ? [droppedNote(bottleneck)] : []), ...(bottleneck?.notes ?? []), ...shedNotes(data.metrics),
-      ...notes, ...missingStats(data.options),
-      ...ignoredNotes(), ...ignoredFlagNotes(),
+      ...notes, ...missingStats(data.options), ...ignoredNotes(),
     ],
   };
   const outputs = { stdout: `\n${textOf(shown)}` };

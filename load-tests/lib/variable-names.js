@@ -10,7 +10,7 @@ export const VARIABLES = [
 ];
 
 /** The variables that every script reads. */
-export const COMMON_VARIABLES = [
+const COMMON_VARIABLES = [
   'ADMIN_TOKEN', 'BASE_URL', 'GRAFANA_URL', 'LINK_PORT', 'LINK_URL', 'RUN_ID', 'SUMMARY_HTML', 'SUMMARY_JSON',
   'SUMMARY_JUNIT',
 ];
@@ -22,8 +22,16 @@ export const COMMON_VARIABLES = [
 const OTHER_NAMES = {
   BUYERS: 'VUS', CLIENTS: 'VUS', CONCURRENCY: 'VUS', FAULT: null, HOLDS: 'DELAY', ITEMS: null, ITERATIONS: null,
   LATENCY: null, LOCK_STRATEGY: 'LOCK', P50: null, POLICY: 'RETRY', PROCESSES: null, PRODUCT_ID: 'PRODUCT',
-  QUANTITY: null, RETRIES: 'MAX_RETRIES', RUNS: null, SEED: null, SERVERS: null, STRATEGY: 'LOCK', STRICT: null,
-  WAITER_LIMIT: null, WORK: 'DELAY',
+  QUANTITY: null, RETRIES: 'MAX_RETRIES', RETRY_POLICY: 'RETRY', RUNS: null, SEED: null, SERVERS: null,
+  STRATEGIES: 'LOCKS', STRATEGY: 'LOCK', STRICT: null, WAITER_LIMIT: null, WORK: 'DELAY',
+};
+
+/**
+ * The variables of other scripts, each with those that have its meaning in a script that does not use it.
+ * @type {Record<string, string[]>}
+ */
+export const COUNTERPARTS = {
+  LOCKS: ['LOCK'], MAX_RATE: ['RATE'], POLICIES: ['RETRY'], RATE: ['MAX_RATE'], RETRY: ['POLICIES'], URL: ['BASE_URL'],
 };
 
 /** k6's own variables and those of shells, which only resemble a setting. */
