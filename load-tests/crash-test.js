@@ -10,6 +10,7 @@ import {
 } from './lib/client.js';
 import { milliseconds, wholeNumber, word } from './lib/config.js';
 import { guarded } from './lib/errors.js';
+import { countMissedRace, missedRaceThresholds } from './lib/evidence.js';
 import { factsOf, statistic } from './lib/facts.js';
 import { registerOptions } from './lib/load-flags.js';
 import {
@@ -63,7 +64,7 @@ export const options = {
       exec: 'crashAndRecover',
     },
   },
-  thresholds: allOf(reportOnly(), openLoadThresholds, ledgerThresholds(CRASHES), {
+  thresholds: allOf(reportOnly(), openLoadThresholds, ledgerThresholds(CRASHES), missedRaceThresholds([LOCK]), {
     // `recovery_time` passes when nothing was measured.
     recoveries: [`count==${CRASHES}`],
     recovery_time: [`max<=${TTL_MS + SLACK_MS}`],
@@ -100,7 +101,9 @@ export const crashAndRecover = guarded((products) => {
 });
 
 export function teardown(products) {
-  readLedgers(products, LOCK).forEach((ledger) => countLedger(ledger, BUYERS.tags));
+  const ledgers = readLedgers(products, LOCK);
+  ledgers.forEach((ledger) => countLedger(ledger, BUYERS.tags));
+  countMissedRace(ledgers, LOCK);
 }
 
 export function handleSummary(data) {

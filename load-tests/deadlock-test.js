@@ -8,6 +8,7 @@ import { Counter } from 'k6/metrics';
 import { makeOrder, purchase, readLedgers, reset } from './lib/client.js';
 import { milliseconds, oneOf, wholeNumber } from './lib/config.js';
 import { guarded } from './lib/errors.js';
+import { countCollision, countMissedRace, missedRaceThresholds, raceThresholds } from './lib/evidence.js';
 import { factsOf, statistic } from './lib/facts.js';
 import { registerOptions } from './lib/load-flags.js';
 import {
@@ -55,7 +56,7 @@ export const options = {
   scenarios: {
     pairs: { executor: 'per-vu-iterations', vus: 2 * PAIRS, iterations: 1 },
   },
-  thresholds: allOf(reportOnly(), ledgerThresholds(2 * PAIRS), {
+  thresholds: allOf(reportOnly(), ledgerThresholds(2 * PAIRS), missedRaceThresholds([LOCK]), raceThresholds(LOCK), {
     deadlocks: ['count==0'],
     iterations: [`count==${2 * PAIRS}`],
     checks: ['rate==1'],
@@ -83,21 +84,23 @@ export function setup() {
   const product = uniqueProduct();
   reset(productsOf(product, 'a'), 2, LOCK);
   reset(productsOf(product, 'b'), 1, LOCK);
-  return { product, startAt: startFor(2 * PAIRS) };
+  return { product, strategy: { name: LOCK, steps: strategy.steps }, startAt: startFor(2 * PAIRS) };
 }
 
-export default guarded(function buy({ product, startAt }) {
+export default guarded(function buy({ product, strategy, startAt }) {
   const buyer = exec.scenario.iterationInTest;
   const cart = CARTS[buyer % 2];
   waitFor(startAt);
   const receipt = purchase(cart, `${product}-${Math.floor(buyer / 2)}`);
   countPurchase(cart, receipt);
+  countCollision(receipt, strategy);
   deadlocks.add(receipt.wait_ms >= TTL_MS && receipt.contended ? 1 : 0, cart.tags);
 });
 
 export function teardown({ product }) {
   const [a, b] = ['a', 'b'].map((name) => readLedgers(productsOf(product, name), LOCK));
   [...a, ...b].forEach((ledger) => countLedger(ledger, CARTS[0].tags));
+  countMissedRace([...a, ...b], LOCK);
   a.forEach(({ stock }, pair) => {
     check(b[pair], { 'all or nothing': (other) => stock.sold === other.stock.sold });
   });

@@ -11,6 +11,7 @@ import { Counter } from 'k6/metrics';
 import { isKept, isProductLost, makeOrder, purchase, readLedgers, reset } from './lib/client.js';
 import { seconds, wholeNumber } from './lib/config.js';
 import { guarded } from './lib/errors.js';
+import { countMissedRace, missedRaceThresholds } from './lib/evidence.js';
 import { factsOf, statistic } from './lib/facts.js';
 import { registerOptions } from './lib/load-flags.js';
 import {
@@ -52,7 +53,7 @@ export const options = {
       maxDuration: `${2 * DURATION_S + 60}s`,
     },
   },
-  thresholds: allOf(reportOnly(), ledgerThresholds(1), everyVu(VUS), {
+  thresholds: allOf(reportOnly(), ledgerThresholds(1), missedRaceThresholds([LOCK]), everyVu(VUS), {
     // This passes even if nobody has asked, but then `vus_done` fails.
     sales_gone: ['count==0'],
     // Without a failover, nothing could have been lost.
@@ -105,8 +106,13 @@ export default guarded(function buyAndAsk({ product }) {
 });
 
 export function teardown({ product }) {
-  if (isProductLost(product, LOCK)) productsLost.add(1);
-  else countLedger(readLedgers([product], LOCK)[0], ORDER.tags);
+  if (isProductLost(product, LOCK)) {
+    productsLost.add(1);
+    return;
+  }
+  const ledgers = readLedgers([product], LOCK);
+  countLedger(ledgers[0], ORDER.tags);
+  countMissedRace(ledgers, LOCK);
 }
 
 export function handleSummary(data) {

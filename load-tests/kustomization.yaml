@@ -36,6 +36,7 @@ configMapGenerator:
       - lib/endpoint-verdict.js
       - lib/endpoint.js
       - lib/errors.js
+      - lib/evidence.js
       - lib/exchange.js
       - lib/facts.js
       - lib/herd.js

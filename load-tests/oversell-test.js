@@ -4,13 +4,14 @@
 import { makeOrder, purchaseConcurrently } from './lib/client.js';
 import { wholeNumber } from './lib/config.js';
 import { guarded } from './lib/errors.js';
+import { countCollision, countRace, raceThresholds } from './lib/evidence.js';
 import { registerOptions } from './lib/load-flags.js';
 import { allOf, countPurchase, everyVu, reportOnly } from './lib/metrics.js';
 import { MISTAKES, chosenMistake, countMistakes, countRecordedOverlaps, requireMistake } from './lib/mistakes.js';
 import { readParameters, readRetry } from './lib/parameters.js';
 import { closeProducts, openProducts, ownStock, productThresholds, requireCommonProduct } from './lib/products.js';
 import { CLIENTS_MAX, joinRace, raceLoad, raceStart, requireRaceLoad } from './lib/race-load.js';
-import { overlapThresholds, summaryOfRace } from './lib/race-summary.js';
+import { summaryOfRace } from './lib/race-summary.js';
 import { QUEUE_WAIT, RACE_WORK, affordsRaceWork } from './lib/race-work.js';
 import { runOptions } from './lib/run.js';
 import { chosenLock, requireStrategy } from './lib/strategies.js';
@@ -44,12 +45,14 @@ export const options = {
   thresholds: allOf(reportOnly(), everyVu(VUS), {
     // It passes when nothing was checked: that every VU has bought rules that out.
     checks: ['rate==1'],
-    ...productThresholds(1, {
+    ...productThresholds(1, LOCK, {
       // Without retries, some locks leave stock behind when there is more than one unit, but never
       // all of it.
       units_sold: [STOCK === 1 ? 'count==1' : 'count>0'],
+      // A broken lock would pass too, unless purchases overlapped.
+      ...(MISTAKE ? { mistake_overlaps: ['count>0'] } : raceThresholds(LOCK)),
     }),
-  }, overlapThresholds(LOCK, MISTAKE)),
+  }),
 };
 registerOptions(options, { followsScenario: true, followsVus: true });
 
@@ -61,29 +64,29 @@ export function setup() {
   requireCommonProduct();
   const [product] = openProducts(1, STOCK, LOCK);
   const hasRaceWork = PARAMETERS.delay === undefined && affordsRaceWork(load, strategy, STOCK, PARAMETERS);
-  return { product, load, hasRaceWork, startAt: raceStart(load) };
+  return { product, strategy: { name: LOCK, steps: strategy.steps }, load, hasRaceWork, startAt: raceStart(load) };
 }
 
 // Purchase: all clients start at the same instant.
-export default guarded(function buy({ product, load, hasRaceWork, startAt }) {
+export default guarded(function buy({ product, strategy, load, hasRaceWork, startAt }) {
   const purchase = orderOf(hasRaceWork);
   joinRace(load, startAt, (clients) => {
     const receipts = purchaseConcurrently(purchase, product, clients);
     receipts.forEach((receipt) => countPurchase(purchase, receipt));
+    receipts.forEach((receipt) => countCollision(receipt, strategy));
     if (MISTAKE) countMistakes(receipts, MISTAKE);
   });
 });
 
 // Audit: the thresholds judge what the server recorded.
-export function teardown({ product, hasRaceWork }) {
+export function teardown({ product, strategy, hasRaceWork }) {
   const ledgers = closeProducts([product], LOCK, orderOf(hasRaceWork).tags);
   if (MISTAKE) ledgers.forEach((ledger) => countRecordedOverlaps(ledger, LOCK));
+  else if (ledgers.length > 0) countRace(product, strategy, RETRY);
 }
 
 export function handleSummary(data) {
-  const hasRaceWork = data.setup_data?.hasRaceWork;
   // The summary states the settings of the orders that were made.
-  orderOf(hasRaceWork);
-  const hasShortWork = PARAMETERS.delay === undefined && !hasRaceWork;
-  return summaryOfRace(data, { load: raceLoad(VUS), lock: LOCK, mistake: MISTAKE, retry: RETRY, stock: STOCK, hasShortWork });
+  orderOf(data.setup_data?.hasRaceWork);
+  return summaryOfRace(data, { load: raceLoad(VUS), lock: LOCK, mistake: MISTAKE, retry: RETRY, stock: STOCK });
 }

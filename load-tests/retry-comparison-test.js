@@ -14,6 +14,7 @@ import { makeOrder, purchase, readLedgers, reset } from './lib/client.js';
 import { seconds, someOf, wholeNumber } from './lib/config.js';
 import * as column from './lib/columns.js';
 import { guarded } from './lib/errors.js';
+import { countMissedRace, missedRaceThresholds } from './lib/evidence.js';
 import { statistic } from './lib/facts.js';
 import { LEAST_RATE, herdOf, inTurn, joinHerd } from './lib/herd.js';
 import { registerOptions } from './lib/load-flags.js';
@@ -59,6 +60,7 @@ export const options = {
   thresholds: allOf(
     reportOnly(),
     openLoadThresholds,
+    missedRaceThresholds([LOCK]),
     ...POLICIES.map((retry) => reportOnly({ retry })),
     ...POLICIES.map((retry) => ledgerThresholds(1, { retry })),
     ...POLICIES.map((retry) => ({
@@ -91,6 +93,7 @@ export default guarded(function buy({ product }) {
 export function teardown({ product }) {
   const ledgers = readLedgers(POLICIES.map((retry) => `${product}-${retry}`), LOCK);
   POLICIES.forEach((retry, i) => countLedger(ledgers[i], ORDERS[retry].tags));
+  countMissedRace(ledgers, LOCK);
 }
 
 /** Null where nobody waits, or nobody came. */

@@ -7,6 +7,7 @@ import { makeOrder, purchase, readLedgers, reset } from './lib/client.js';
 import { seconds, wholeNumber } from './lib/config.js';
 import * as column from './lib/columns.js';
 import { guarded } from './lib/errors.js';
+import { countMissedRace, missedRaceThresholds } from './lib/evidence.js';
 import { statistic } from './lib/facts.js';
 import { LEAST_RATE, herdOf, inTurn, joinHerd } from './lib/herd.js';
 import { registerOptions } from './lib/load-flags.js';
@@ -22,7 +23,6 @@ import { millisecondsOf } from './lib/settings.js';
 import { chosenLocks, promisesExact, requireStrategies, skippedOf } from './lib/strategies.js';
 import { summaryOfMany } from './lib/summary.js';
 import { counted } from './lib/text.js';
-import { NO_OVERLAP } from './lib/untested.js';
 import { winnerOf } from './lib/winner.js';
 
 const LOCKS = chosenLocks();
@@ -53,6 +53,8 @@ export const options = {
     // others were judged is the second one.
     ...LOCKS.map((lock) => ({ [series('promise_kept', { lock })]: ['rate==1'] })),
     { judged: ['count==1'] },
+    // A load under which a missing lock does no harm tests no lock.
+    missedRaceThresholds(LOCKS),
     // So that the summary can name those that had no turn. They sold nothing, which `promise_kept`
     // finds fault with.
     ...LOCKS.map((lock) => ({ [series('iterations', { lock })]: ['count>=0'] })),
@@ -82,6 +84,7 @@ export function teardown({ strategies, product }) {
     const [{ stock, audit }] = readLedgers([`${product}-${strategy.name}`], strategy.name);
     const mustBeExact = promisesExact(strategy, { workOutlastsTtl: DELAY_MS >= TTL_MS });
     countLedger({ stock, audit }, tags, mustBeExact);
+    countMissedRace([{ audit }], strategy.name);
     const exact = audit.ok && stock.oversold === 0 && stock.lost_updates === 0;
     // What sold nothing has not shown that it is exact.
     countPromise(stock.sold > 0 && (exact || !mustBeExact), tags);
@@ -96,11 +99,9 @@ function passed(rows) {
   const expected = rows.filter(({ ledger }) => ledger && ledger.audits_ok === 0).map(({ lock, ledger }) => (
     `; \`${lock}\` ${ledger.oversold > 0 ? `oversold ${ledger.oversold}` : 'failed its audit'}, as expected`
   ));
-  const control = rows.find(({ lock, ledger }) => lock === 'none' && ledger?.audits_ok > 0);
-  const untested = control ? `; ${NO_OVERLAP}, and this load may test no lock` : '';
   const best = winner(rows);
   const first = best ? `, and \`${best.name}\` ranks first` : '';
-  return `every strategy met its guarantee${first}${expected.join('')}${untested}${skippedOf(rows)}`;
+  return `every strategy met its guarantee${first}${expected.join('')}${skippedOf(rows)}`;
 }
 
 /** Says what each strategy did wrong, in place of the threshold on its guarantee. */

@@ -10,6 +10,7 @@ import { makeOrder, purchase, readLedgers, reset } from './lib/client.js';
 import { milliseconds, wholeNumber } from './lib/config.js';
 import * as column from './lib/columns.js';
 import { guarded } from './lib/errors.js';
+import { countCollision, countMissedRace, countRace, missedRaceThresholds, raceThresholds } from './lib/evidence.js';
 import { registerOptions } from './lib/load-flags.js';
 import {
   allOf, countLedger, countPurchase, ledgerThresholds, reportOnly, series,
@@ -63,6 +64,8 @@ export const options = {
     reportOnly(),
     ...LOCKS.map((lock) => reportOnly({ lock })),
     ...LOCKS.map((lock) => ledgerThresholds(1, { lock })),
+    ...LOCKS.map(raceThresholds),
+    missedRaceThresholds(LOCKS),
     ...LOCKS.map((lock) => ({
       [series(isAdded(lock) ? 'expiry_tested' : 'ttl_violations', { lock })]:
         [RENEWED.includes(lock) ? 'count==0' : 'count>0'],
@@ -80,16 +83,16 @@ registerOptions(options);
 
 export function setup() {
   const product = uniqueProduct();
-  const added = {};
+  const strategies = {};
   LOCKS.forEach((lock) => {
     const strategy = requireStrategy(lock);
-    if (isAdded(lock)) added[lock] = strategy;
+    strategies[lock] = strategy;
     if (!strategy.steps.includes('acquire') && !strategy.steps.includes('lock-row')) {
       exec.test.abort(`${lock} has no lease that could expire: select other LOCKS`);
     }
   });
   LOCKS.forEach((lock) => reset([`${product}-${lock}`], 1, lock));
-  return { product, added };
+  return { product, strategies };
 }
 
 /**
@@ -103,16 +106,20 @@ function countExpiry({ name: lock, expected, renews_leases: isRenewed, steps }, 
   expiryTested.add(outlastsTtl || hasExpired ? 1 : 0, { lock });
 }
 
-export default guarded(function buy({ product, added }) {
+export default guarded(function buy({ product, strategies }) {
   const lock = exec.scenario.name;
   const receipt = purchase(ORDERS[lock], `${product}-${lock}`);
   countPurchase(ORDERS[lock], receipt);
-  if (isAdded(lock)) countExpiry(added[lock], receipt);
+  countCollision(receipt, strategies[lock]);
+  if (isAdded(lock)) countExpiry(strategies[lock], receipt);
 });
 
-export function teardown({ product }) {
+export function teardown({ product, strategies }) {
   LOCKS.forEach((lock) => {
-    countLedger(readLedgers([`${product}-${lock}`], lock)[0], ORDERS[lock].tags);
+    const ledgers = readLedgers([`${product}-${lock}`], lock);
+    countLedger(ledgers[0], ORDERS[lock].tags);
+    countMissedRace(ledgers, lock);
+    countRace(`${product}-${lock}`, strategies[lock], ORDERS[lock].tags.retry);
   });
 }
 

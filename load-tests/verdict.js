@@ -6,6 +6,7 @@ import { Counter } from 'k6/metrics';
 import { readLedgers, tryHistory } from './lib/client.js';
 import { PRODUCT } from './lib/config.js';
 import { guarded } from './lib/errors.js';
+import { countMissedRace, countRecordedRace, hasCollision, missedRaceThresholds, raceThresholds } from './lib/evidence.js';
 import { statistic } from './lib/facts.js';
 import { registerOptions } from './lib/load-flags.js';
 import { allOf, countLedger, ledgerThresholds, reportOnly } from './lib/metrics.js';
@@ -18,14 +19,13 @@ import { untestedInHistory } from './lib/untested.js';
 const LOCK = chosenLock();
 const NAMES = commonNames();
 
-/** Products whose history has a purchase that another one turned away. The first ends the search. */
+/** Products whose history has a purchase that met another one. The first ends the search. */
 const contested = new Counter('products_contested');
-const isRejection = ({ outcome }) => ['busy', 'conflict', 'fenced'].includes(outcome);
 
 export const options = {
   ...runOptions(NAMES.length),
   ...ONCE,
-  thresholds: allOf(reportOnly(), ledgerThresholds(NAMES.length), {
+  thresholds: allOf(reportOnly(), ledgerThresholds(NAMES.length), missedRaceThresholds([LOCK]), raceThresholds(LOCK), {
     // A race to which nobody came proves nothing.
     units_sold: ['count>0'],
     checks: ['rate==1'],
@@ -38,8 +38,11 @@ export function setup() {
 }
 
 export default guarded(function judge() {
-  readLedgers(NAMES, LOCK).forEach((ledger) => countLedger(ledger, { lock: LOCK }));
-  if (NAMES.some((name) => tryHistory(name, LOCK).some(isRejection))) contested.add(1);
+  const ledgers = readLedgers(NAMES, LOCK);
+  ledgers.forEach((ledger) => countLedger(ledger, { lock: LOCK }));
+  countMissedRace(ledgers, LOCK);
+  countRecordedRace(ledgers, LOCK);
+  if (NAMES.some((name) => hasCollision(tryHistory(name, LOCK)))) contested.add(1);
 });
 
 export function handleSummary(data) {

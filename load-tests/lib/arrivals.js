@@ -57,7 +57,7 @@ export function makeShop({ rate, products = 100, overheadS = 0.2 }) {
       `${PRODUCT ? `of ${PRODUCT}` : `with ${counted(STOCK, 'unit')} each`}`,
     thresholds: {
       // Buyers who are all turned away are decided too, and leave an exact ledger.
-      ...productThresholds(count, { units_sold: ['count>0'] }),
+      ...productThresholds(count, LOCK, { units_sold: ['count>0'] }),
       ...minSoldThresholds,
       // Every iteration may have been skipped.
       ...(IS_POISSON ? { purchases: ['count>0'] } : {}),

@@ -1,6 +1,7 @@
 // What limited a run: Locklab's CPU, a connection pool, the lock, the retry delay, or k6 itself. Each is named only
 // from a measurement of that cause. A slow or failed run that shows none of them has no named bottleneck.
 
+import { DOUBTS } from './evidence.js';
 import { factsOf, statistic, thresholdsOf } from './facts.js';
 import { flagLoad } from './load-flags.js';
 import { VUS_MAX } from './schedule.js';
@@ -272,5 +273,5 @@ export function bottleneckOf(metrics, { lock, load }) {
  */
 export function lackedOnlyVus(metrics, bottleneck) {
   return bottleneck?.kind === 'generator' &&
-    thresholdsOf(metrics).every(({ metric, ok }) => ok || metric === 'dropped_iterations');
+    thresholdsOf(metrics).every(({ metric, ok }) => ok || metric === 'dropped_iterations' || metric.split('{')[0] in DOUBTS);
 }

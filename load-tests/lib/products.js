@@ -5,6 +5,7 @@ import exec from 'k6/execution';
 
 import { readLedgers, readStocks, reset } from './client.js';
 import { PRODUCT, START_AT, markUsed, wholeNumber } from './config.js';
+import { countMissedRace, missedRaceThresholds } from './evidence.js';
 import { countLedger, ledgerThresholds } from './metrics.js';
 import { isShare } from './run.js';
 
@@ -71,12 +72,13 @@ export function requireCommonProduct() {
 export function closeProducts(names, lock, tags) {
   const ledgers = PRODUCT ? [] : readLedgers(names, lock);
   ledgers.forEach((ledger) => countLedger(ledger, tags));
+  countMissedRace(ledgers, lock);
   return ledgers;
 }
 
 /** What has to hold of these products, and `more` of that; nothing if that is for verdict.js to say. */
-export function productThresholds(count, more = {}) {
-  return PRODUCT ? {} : { ...ledgerThresholds(count), ...more };
+export function productThresholds(count, lock, more = {}) {
+  return PRODUCT ? {} : { ...ledgerThresholds(count), ...missedRaceThresholds([lock]), ...more };
 }
 
 /** What a summary says of the products that it has no ledgers of. */

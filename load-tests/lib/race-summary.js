@@ -7,10 +7,8 @@ import { loadText } from './load-flags.js';
 import { MISTAKES } from './mistakes.js';
 import { productNotes } from './products.js';
 import { raceProblem } from './race-load.js';
-import { SHORT_WORK } from './race-work.js';
 import { summaryOfOne } from './summary.js';
 import { counted } from './text.js';
-import { NO_OVERLAP } from './untested.js';
 import { salesOf, turnedAway } from './verdicts.js';
 
 /**
@@ -20,22 +18,7 @@ import { salesOf, turnedAway } from './verdicts.js';
  * @property {string} [mistake]
  * @property {string} retry
  * @property {number} [stock] Undefined with PRODUCT.
- * @property {boolean} hasShortWork Whether the work is the server's default.
  */
-
-const RACED = 'count>0';
-
-/**
- * The thresholds that prove that purchases overlapped. A race without a lock that loses no update was no race.
- * @param {string} lock
- * @param {string} [mistake]
- * @returns {Record<string, string[]>}
- */
-export function overlapThresholds(lock, mistake) {
-  if (PRODUCT) return {};
-  if (mistake) return { mistake_overlaps: [RACED] };
-  return lock === 'none' ? { lost_updates: [RACED] } : {};
-}
 
 /**
  * Why crossed thresholds are no failure, if they only show that there was no race.
@@ -47,9 +30,6 @@ function inconclusiveReason(metrics, { load, mistake, retry }) {
   const crossed = thresholdsOf(metrics).filter(({ ok }) => !ok);
   if (load.isRamp && factsOf(metrics).purchases > 0 && crossed.some(({ metric }) => metric === 'vus_done')) {
     return 'a second client never bought. Raise the --stage target, or hold it for a second stage';
-  }
-  if (crossed.every(({ metric, threshold }) => metric === 'lost_updates' && threshold === RACED)) {
-    return `${NO_OVERLAP}. Raise DELAY`;
   }
   if (crossed.every(({ metric }) => metric === 'mistake_overlaps')) {
     const { fenced } = factsOf(metrics).outcomes;
@@ -102,7 +82,7 @@ function notesOf(metrics, { load, lock, mistake }) {
  * @returns {Record<string, string>}
  */
 export function summaryOfRace(data, race) {
-  const { load, lock, mistake, retry, stock, hasShortWork } = race;
+  const { load, lock, mistake, retry, stock } = race;
   const conditions = [loadText(load), PRODUCT ? `product ${PRODUCT}` : `${stock} in stock`];
   if (retry !== 'none') conditions.push(`retry=${retry}`);
   if (mistake) conditions.push(`mistake=${mistake}`);
@@ -111,7 +91,7 @@ export function summaryOfRace(data, race) {
     experiment: `oversell-test: ${conditions.join(', ')}`,
     lock,
     facts: { mistake },
-    passed: () => salesOf(data.metrics) + misuse + (hasShortWork ? `; ${SHORT_WORK}` : ''),
+    passed: () => salesOf(data.metrics) + misuse,
     failed: (reasons) => reasons + misuse,
     product: data.setup_data?.product,
     abortCause: raceProblem(load),

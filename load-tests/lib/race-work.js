@@ -5,7 +5,6 @@ import { PRODUCT, isSet } from './config.js';
 import { millisecondsOf } from './settings.js';
 
 export const RACE_WORK = '250ms';
-export const SHORT_WORK = 'the default work of 1 ms may be too short to test the lock: raise DELAY';
 
 /** `queue` rejects an order that the work of all orders before it would delay beyond `wait`. */
 export const QUEUE_WAIT = '30s';

@@ -2,9 +2,6 @@
 
 import { isAdded } from './strategies.js';
 
-/** Without a lock, any two purchases of a product that overlap lose an update. */
-export const NO_OVERLAP = '`none` lost no update, so its purchases never overlapped';
-
 /**
  * @typedef {object} Trial The purchases under one strategy, with the members of `factsOf`.
  * @property {string} lock
@@ -17,7 +14,7 @@ export const NO_OVERLAP = '`none` lost no update, so its purchases never overlap
 const NEVER_OVERLAPPED = (locks) => `purchases never overlapped, so ${locks} not tested`;
 const NO_SIGN = (locks) => `${locks} not tested, as far as the records show`;
 const IN_TURNS = (locks) => `${locks} not tested within a process, where \`fifo\` makes purchases take turns`;
-// Purchases in two processes would have failed the run, had they overlapped.
+// In several processes, it would not have passed.
 const ONE_PROCESS = () => '`mutex` was not tested across processes';
 
 /**
@@ -40,7 +37,7 @@ function gapOf({ lock, retry, contention, retries, outcomes }) {
  */
 export function untestedOf(trials) {
   const locks = [...new Set(trials.map(({ lock }) => lock))];
-  const gaps = locks.filter((lock) => lock !== 'none').flatMap((lock) => {
+  const gaps = locks.flatMap((lock) => {
     const own = trials.filter((it) => it.lock === lock).map(gapOf);
     return own.includes(null) ? [] : [{ lock, gap: own[0] }];
   });
@@ -53,11 +50,10 @@ export function untestedOf(trials) {
 
 /**
  * @param {string} lock
- * @param {boolean} hasRejection Whether the history has a purchase that another one turned away.
+ * @param {boolean} hasCollision Whether the history has a purchase that met another one.
  * @returns {string} Like `untestedOf`, for a script that saw no response.
  */
-export function untestedInHistory(lock, hasRejection) {
-  if (lock === 'none') return '';
-  if (!hasRejection) return `; ${NO_SIGN('the lock was')}`;
+export function untestedInHistory(lock, hasCollision) {
+  if (!hasCollision) return `; ${NO_SIGN('the lock was')}`;
   return lock === 'mutex' ? `; ${ONE_PROCESS()}` : '';
 }

@@ -3,11 +3,11 @@
 import exec from 'k6/execution';
 
 import { lackedOnlyVus } from './bottleneck.js';
+import { DOUBTS } from './evidence.js';
 import { factsOf, statistic } from './facts.js';
 import { flagLoad, secondsOf } from './load-flags.js';
 import { isShare } from './run.js';
 import { NOTHING_JUDGED, NOTHING_MEASURED, cellOf, counted, ms, percent } from './text.js';
-import { NO_OVERLAP } from './untested.js';
 
 export const NO_RECOVERY = 'no client bought again after an outage';
 const REASONS_MAX = 3;
@@ -52,12 +52,21 @@ const REASONS = {
   judged: () => 'not every strategy was checked',
 };
 
+/**
+ * @param {{metric: string}} threshold One that was crossed.
+ * @returns {string | undefined} Why the run tested too little, if that is all that the threshold shows.
+ */
+function doubtOf({ metric }) {
+  const [, name, lock] = metric.match(/^(\w+)(?:\{lock:(.*)\})?/);
+  return DOUBTS[name]?.(lock);
+}
+
 /** The crossed thresholds in words. */
 export function reasonsOf(crossed, metrics) {
   const { ledger } = factsOf(metrics);
   const order = Object.keys(REASONS);
-  // Too few lost updates or overlaps are a script's reason for INCONCLUSIVE, and never one for FAIL.
-  const isReason = ({ metric, value }) => !['lost_updates', 'mistake_overlaps'].includes(metric) || value;
+  // Too few overlaps are a reason for INCONCLUSIVE, and never one for FAIL.
+  const isReason = (threshold) => !doubtOf(threshold) && threshold.metric !== 'mistake_overlaps';
   const all = crossed.filter(isReason).map(({ metric, threshold, value }) => {
     const [, name, tags] = metric.match(/^(\w+)(?:\{(.*)\})?$/);
     if (!REASONS[name]) {
@@ -131,7 +140,7 @@ function plannedSeconds() {
  * `untested` says what a pass has not shown.
  */
 export function verdictOf({ metrics, state }, {
-  crossed, measured, lock, load, bottleneck, abortCause, passed, failed, inconclusive, untested,
+  crossed, measured, load, bottleneck, abortCause, passed, failed, inconclusive, untested,
 }) {
   const count = (name) => statistic(metrics, name, {}, 'count');
   if (abortCause || count('aborts') > 0) return `ABORTED: ${abortCause || 'see k6\'s log for the cause'}`;
@@ -141,6 +150,7 @@ export function verdictOf({ metrics, state }, {
   if (!crossed) return NOTHING_JUDGED;
   const limit = bottleneck ? `; limited by ${bottleneck.name}` : '';
   if (crossed.length > 0) {
+    if (crossed.every(doubtOf)) return `INCONCLUSIVE: ${doubtOf(crossed.at(-1))}`;
     const reasons = reasonsOf(crossed, metrics);
     if (lackedOnlyVus(metrics, bottleneck)) return `INCONCLUSIVE: ${reasons}${limit}`;
     const unserved = load && !crossed.some(({ metric }) => metric === 'sold_share') ? turnedAwayOf(metrics) : '';
@@ -154,6 +164,5 @@ export function verdictOf({ metrics, state }, {
   if (!isShare() && count('iterations') < planned) {
     return `INCOMPLETE: stopped after ${count('purchases')} of ${planned} purchases, with no threshold crossed`;
   }
-  const control = lock === 'none' && count('audits_read') > 0 ? `; ${NO_OVERLAP}` : '';
-  return `PASS: ${passed ? passed() : salesOf(metrics)}${control}${untested}${limit}`;
+  return `PASS: ${passed ? passed() : salesOf(metrics)}${untested}${limit}`;
 }

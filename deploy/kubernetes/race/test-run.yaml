@@ -83,6 +83,7 @@ spec:
                   - {key: endpoint-verdict.js, path: lib/endpoint-verdict.js}
                   - {key: endpoint.js, path: lib/endpoint.js}
                   - {key: errors.js, path: lib/errors.js}
+                  - {key: evidence.js, path: lib/evidence.js}
                   - {key: exchange.js, path: lib/exchange.js}
                   - {key: facts.js, path: lib/facts.js}
                   - {key: herd.js, path: lib/herd.js}
