@@ -7,7 +7,7 @@
 
 import { Counter } from 'k6/metrics';
 
-import { LOCK, countRate, elapsed, makeArrival, makeShop } from './lib/arrivals.js';
+import { LOCK, countRate, elapsed, latencyLimits, makeArrival, makeShop } from './lib/arrivals.js';
 import { bottleneckOf, lackedOnlyVus } from './lib/bottleneck.js';
 import { seconds, wholeNumber } from './lib/config.js';
 import { guarded } from './lib/errors.js';
@@ -54,6 +54,7 @@ export const options = {
       reportOnly(),
       always,
       SHOP.thresholds,
+      { purchase_latency: latencyLimits().map((it) => it.threshold) },
       ...WINDOWS.map((tags) => ({ [series('purchases_served', tags)]: ['count>=0'] })),
     ),
     exceptions: breaks('count==0'),
@@ -69,7 +70,7 @@ export function setup() {
 }
 
 export default guarded(function buy(sale) {
-  if (SHOP.schedule.skips()) return;
+  if (SHOP.schedule.skips(sale)) return;
   const rate = MAX_RATE * Math.min(1, elapsed() / DURATION_S);
   countRate(rate);
   const { outcome, latency_ms: latency } = SHOP.buy(ORDER, sale);

@@ -65,6 +65,7 @@ configMapGenerator:
       - lib/strategies.js
       - lib/summary.js
       - lib/text.js
+      - lib/throughput.js
       - lib/untested.js
       - lib/variable-names.js
       - lib/verdicts.js

@@ -5,7 +5,7 @@ import { check, sleep } from 'k6';
 import exec from 'k6/execution';
 import { Counter, Gauge } from 'k6/metrics';
 
-import { LOCK, elapsed, makeArrival, makeShop } from './lib/arrivals.js';
+import { LOCK, elapsed, latencyLimits, makeArrival, makeShop } from './lib/arrivals.js';
 import { connect, readAudit, readMetrics } from './lib/client.js';
 import { seconds, wholeNumber } from './lib/config.js';
 import { guarded } from './lib/errors.js';
@@ -63,6 +63,7 @@ export const options = {
     },
   },
   thresholds: allOf(reportOnly(), openLoadThresholds, SHOP.thresholds, {
+    purchase_latency: latencyLimits().map((it) => it.threshold),
     server_memory_compared: ['count>0'],
     server_open_fds_compared: ['count>0'],
     server_memory_growth_bytes: [`value<${GROWTH_MB * MB}`],
@@ -83,7 +84,7 @@ export function setup() {
 }
 
 export default guarded(function buy(sale) {
-  if (!SHOP.schedule.skips()) SHOP.buy(ORDER, sale);
+  if (!SHOP.schedule.skips(sale)) SHOP.buy(ORDER, sale);
   // A VU that connected only for a late first purchase would look like a leak of open files.
   else if (exec.vu.iterationInScenario === 0) connect();
 });

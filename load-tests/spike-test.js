@@ -1,7 +1,7 @@
 // A steady load, a sudden multiple of it, and the steady load again. During the spike the server may
 // refuse what it cannot take; it must get everything right, and be quick again afterwards.
 
-import { LOCK, countRate, elapsed, makeArrival, makeShop } from './lib/arrivals.js';
+import { LOCK, countRate, elapsed, latencyLimits, makeArrival, makeShop } from './lib/arrivals.js';
 import { seconds, wholeNumber } from './lib/config.js';
 import * as column from './lib/columns.js';
 import { guarded } from './lib/errors.js';
@@ -16,7 +16,7 @@ const SPIKE_RATE = wholeNumber('SPIKE_RATE', 500, 1, 1e5);
 if (SPIKE_RATE <= RATE) throw new Error(`SPIKE_RATE must be above RATE, not ${SPIKE_RATE} with ${RATE}`);
 /** Of each of the three. */
 const DURATION_S = seconds('DURATION', '10s');
-const P95_MS = wholeNumber('P95_MS', 500, 1, 60000);
+const LIMITS = latencyLimits({ 95: 500 });
 const EDGE_S = 1;
 
 const SHOP = makeShop({ rate: SPIKE_RATE });
@@ -57,7 +57,7 @@ export const options = {
     ...['before', 'after'].map((phase) => ({
       [series('checks', { phase })]: checks,
       [series('http_req_failed', { phase })]: failed,
-      [series('purchase_latency', { phase })]: [`p(95)<${P95_MS}`],
+      [series('purchase_latency', { phase })]: LIMITS.map((it) => it.threshold),
     })),
     // Refused is not failed.
     ...['unavailable', 'error'].map((outcome) => ({
@@ -72,7 +72,7 @@ export function setup() {
 }
 
 export default guarded(function buy(sale) {
-  if (SHOP.schedule.skips()) return;
+  if (SHOP.schedule.skips(sale)) return;
   const phase = phaseAt(elapsed());
   countRate(phase === 'spike' ? SPIKE_RATE : RATE);
   SHOP.buy(ORDERS[phase], sale);
@@ -93,7 +93,7 @@ export function handleSummary(data) {
       column.other, column.contention, column.retries, ...column.latencies,
     ],
     ...SHOP.summary(data, 3 * DURATION_S + 2 * EDGE_S),
-    passed: () => `p95 was under ${P95_MS} ms before and after the spike; ` +
-      salesUnderLoadOf(data.metrics),
+    passed: () => `${LIMITS.map((it) => `p${it.percentile} was under ${it.limitMs} ms`).join(' and ')} ` +
+      `before and after the spike; ${salesUnderLoadOf(data.metrics)}`,
   });
 }

@@ -3,8 +3,8 @@
 import exec from 'k6/execution';
 import { Counter, Gauge } from 'k6/metrics';
 
-import { makeOrder, purchase } from './client.js';
-import { PRODUCT, wholeNumber } from './config.js';
+import { makeOrder, purchase, readStocks } from './client.js';
+import { PRODUCT, isSet, wholeNumber } from './config.js';
 import { factsOf, statistic } from './facts.js';
 import { flagLoad } from './load-flags.js';
 import { countPurchase } from './metrics.js';
@@ -31,15 +31,29 @@ const holdSum = new Counter('hold_sum');
 /** From this share of the time, independent clients would often find a product busy. */
 const BUSY_MIN = 0.2;
 
+/**
+ * The latency thresholds that the user set. Either variable replaces all defaults, so that no hidden one fails a run.
+ * @param {{95?: number, 99?: number}} defaults In milliseconds, by percentile.
+ * @returns {{percentile: number, limitMs: number, threshold: string}[]}
+ */
+export function latencyLimits(defaults = {}) {
+  const given = { 95: wholeNumber('P95_MS', 1, 1, 60000), 99: wholeNumber('P99_MS', 1, 1, 60000) };
+  const typed = Object.entries(given).filter(([percentile]) => isSet(`P${percentile}_MS`));
+  return (typed.length > 0 ? typed : Object.entries(defaults)).map(([percentile, limitMs]) => (
+    { percentile: Number(percentile), limitMs, threshold: `p(${percentile})<${limitMs}` }
+  ));
+}
+
 export function makeArrival(tags) {
   return makeOrder(MEMBERS, tags);
 }
 
 /**
  * Several products, to measure a lock and not one hot row. `open` is for setup, and `buy` and `close` take its result.
- * @param {{rate: number, products?: number, overheadS?: number}} load As for `Schedule`, with the default of PRODUCTS.
+ * @param {{rate: number, products?: number, overheadS?: number, minSold?: number}} load As for `Schedule`, with the
+ *   default of PRODUCTS, and that of MIN_SOLD in an open model.
  */
-export function makeShop({ rate, products = 100, overheadS = 0.2 }) {
+export function makeShop({ rate, products = 100, overheadS = 0.2, minSold }) {
   const count = wholeNumber('PRODUCTS', products, 1, 1000);
   const workS = millisecondsOf(MEMBERS.delay ?? '0ms') / 1000;
   const schedule = new Schedule({ rate, products: count, workS, overheadS });
@@ -47,39 +61,46 @@ export function makeShop({ rate, products = 100, overheadS = 0.2 }) {
   const loadOf = ({ metrics, state }, loadS) => {
     const loadMs = Math.min(1000 * loadS, state.testRunDurationMs);
     const utilization = Math.min(1, statistic(metrics, 'hold_sum', {}, 'count') / count / loadMs);
-    return { rate, products: count, vus: schedule.vus, workS, isRandom: IS_POISSON, utilization };
+    return { rate, products: count, vus: schedule.vus, workS, isRandom: IS_POISSON && !flagLoad(), utilization };
   };
   return {
     count,
     schedule,
+    workS,
     loadOf,
     about: `${counted(count, 'product')} ` +
       `${PRODUCT ? `of ${PRODUCT}` : `with ${counted(STOCK, 'unit')} each`}`,
     thresholds: {
       // Buyers who are all turned away are decided too, and leave an exact ledger.
       ...productThresholds(count, LOCK, { units_sold: ['count>0'] }),
-      ...minSoldThresholds,
-      // Every iteration may have been skipped.
+      ...minSoldThresholds(minSold),
+      // Of a split run, one machine may skip all of its iterations.
       ...(IS_POISSON ? { purchases: ['count>0'] } : {}),
     },
     /** What `summary` needs of a load that was planned for `loadS` seconds, with the script's own notes. */
     summary: (data, loadS, notes = []) => ({
       lock: LOCK,
-      arrivals: flagLoad() && !IS_POISSON ? 'closed' : ARRIVALS,
+      arrivals: flagLoad() ? 'closed' : ARRIVALS,
       load: loadOf(data, loadS),
-      notes: [...notes, ...evenNotes(data.metrics, loadOf(data, loadS).utilization), ...schedule.notes(), ...productNotes(count, LOCK)],
+      notes: [
+        ...notes,
+        ...(flagLoad() ? [] : [...evenNotes(data.metrics, loadOf(data, loadS).utilization), ...schedule.notes()]),
+        ...productNotes(count, LOCK),
+      ],
     }),
     open() {
       const strategy = requireStrategy(LOCK);
       const names = openProducts(count, STOCK, LOCK);
+      const stock = STOCK ?? Math.min(...readStocks(names, LOCK).map((it) => it.stock));
       startIn(0);
-      return { names, waits: readServerWaits(strategy), readsStock: strategy.steps?.includes('read') };
+      return { names, stock, isClosed: flagLoad() !== null, waits: readServerWaits(strategy), readsStock: strategy.steps.includes('read') };
     },
-    buy(order, { names, readsStock }) {
-      const product = names[schedule.product()];
+    buy(order, sale) {
+      const { names, stock, isClosed, readsStock } = sale;
+      const product = names[schedule.product(sale)];
       const receipt = purchase(order, product);
       countPurchase(order, receipt);
-      countSoldShare(receipt.outcome, { product, lock: LOCK, stock: STOCK });
+      countSoldShare(receipt.outcome, { product, lock: LOCK, stock, hasDefault: minSold !== undefined && !isClosed });
       // Optimistic locking holds nothing, but its sales collide for as long as their work lasts.
       holdSum.add(receipt.hold_ms || (readsStock && receipt.outcome === 'sold' ? 1000 * workS : 0));
       return receipt;
@@ -99,14 +120,14 @@ export function makeShop({ rate, products = 100, overheadS = 0.2 }) {
  * @returns {string[]}
  */
 function evenNotes(metrics, busy) {
-  if (IS_POISSON || flagLoad()) return [];
+  if (IS_POISSON) return [];
   const { decided, contention, retries, outcomes } = factsOf(metrics);
   // Without a lock, a collision is a retry or a conflict.
   const collided = contention ?? (retries + outcomes.conflict) / decided;
   if (!(busy >= BUSY_MIN && collided < busy / 2)) return [];
   return [
     `Even arrivals hide contention: each product was busy for ${percent(busy)} of the time, but few clients collided.`,
-    'Independent clients collide more often, and have a higher p99. To send those, set ARRIVALS=poisson.',
+    'Independent clients collide more often, and have a higher p99. To send those, unset ARRIVALS.',
   ];
 }
 

@@ -68,11 +68,15 @@ export function everyVu(vus) {
   return { vus_done: [`count>${1 - 0.5 / vus}`] };
 }
 
+export function isDecided(outcome) {
+  return DECIDED.includes(outcome);
+}
+
 /** Counts a purchase, unless k6 broke it off. What only decided ones have is counted for those only. */
 export function countPurchase({ tags }, receipt) {
   const { outcome } = receipt;
   if (outcome === null) return;
-  const decided = DECIDED.includes(outcome);
+  const decided = isDecided(outcome);
   purchases.add(1, { ...tags, outcome });
   if (receipt.retries !== undefined) retries.add(receipt.retries, tags);
   if (decided) {

@@ -13,15 +13,23 @@ const soldShare = new Rate('sold_share');
 /** The products that this VU knows to be sold out. */
 const soldOut = new Set();
 
-export const minSoldThresholds = MIN_SOLD === undefined ? {} : { sold_share: [`rate>=${MIN_SOLD}`] };
+/**
+ * @param {number} [fallback] The script's default.
+ * @returns {Record<string, string[]>} Without samples, the threshold passes.
+ */
+export function minSoldThresholds(fallback) {
+  const share = MIN_SOLD ?? fallback;
+  return share === undefined ? {} : { sold_share: [`rate>=${share}`] };
+}
 
 /**
  * @param {string | null} outcome
- * @param {{product: string, lock: string, stock?: number}} sale `stock` is undefined if setup.js has set it.
+ * @param {{product: string, lock: string, stock: number, hasDefault: boolean}} sale
  */
-export function countSoldShare(outcome, { product, lock, stock = 0 }) {
-  if (MIN_SOLD === undefined || outcome === null) return;
-  if (outcome === 'sold') {
+export function countSoldShare(outcome, { product, lock, stock, hasDefault }) {
+  if ((MIN_SOLD === undefined && !hasDefault) || outcome === null) return;
+  // A default must not fail a flash sale, in which the few clients that come while there is stock all collide.
+  if (outcome === 'sold' || (outcome === 'sold_out' && MIN_SOLD === undefined)) {
     soldShare.add(true);
     return;
   }

@@ -7,7 +7,7 @@ import exec from 'k6/execution';
 
 import { oneOf, wholeNumber } from './config.js';
 
-export const ARRIVALS = oneOf('ARRIVALS', ['even', 'poisson'], 'even');
+export const ARRIVALS = oneOf('ARRIVALS', ['even', 'poisson'], 'poisson');
 export const IS_POISSON = ARRIVALS === 'poisson';
 
 export const VUS_MAX = 10000;
@@ -69,14 +69,20 @@ export class Schedule {
     return rate * this.iterationsPerPurchase;
   }
 
-  /** @returns {boolean} Whether the current iteration buys nothing. */
-  skips() {
-    return Math.random() * this.iterationsPerPurchase >= 1;
+  /**
+   * @param {{isClosed: boolean}} sale Whether k6's flags have replaced the arrivals with a closed loop.
+   * @returns {boolean} Whether the current iteration buys nothing. The first buys, so that no run is empty.
+   */
+  skips({ isClosed }) {
+    return !isClosed && Math.random() * this.iterationsPerPurchase >= 1 && exec.scenario.iterationInTest > 0;
   }
 
-  /** @returns {number} The index of the current iteration's product. */
-  product() {
-    if (IS_POISSON) return Math.floor(Math.random() * this.products);
+  /**
+   * @param {{isClosed: boolean}} sale
+   * @returns {number} The index of the current iteration's product.
+   */
+  product({ isClosed }) {
+    if (IS_POISSON && !isClosed) return Math.floor(Math.random() * this.products);
     // Every round begins one product later. Each of several machines would otherwise always get the
     // same ones: of two machines, one has the even turns.
     const turn = exec.scenario.iterationInTest;

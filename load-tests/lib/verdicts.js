@@ -3,6 +3,7 @@
 import exec from 'k6/execution';
 
 import { lackedOnlyVus } from './bottleneck.js';
+import { isSet } from './config.js';
 import { DOUBTS } from './evidence.js';
 import { factsOf, statistic } from './facts.js';
 import { flagLoad, secondsOf } from './load-flags.js';
@@ -34,9 +35,11 @@ const REASONS = {
   recoveries: (n, threshold) => `the next purchase succeeded in time after ${n} of ${counted(Number(threshold.split('==')[1]), 'crash', 'crashes')}`,
   recovery_time: (time) => `recovery took ${ms(time, ' ms')}`,
   audits_ok: (_, __, ledger) => (ledger ? 'audit failed' : 'the ledger was not read'),
-  sold_share: (ratio, threshold) => (
-    `${shareBelow(ratio, Number(threshold.split('>=')[1]))} of clients bought while there was stock, below MIN_SOLD`
-  ),
+  sold_share: (ratio, threshold) => {
+    const limit = Number(threshold.split('>=')[1]);
+    return `${shareBelow(ratio, limit)} of clients ` +
+      (isSet('MIN_SOLD') ? 'bought while there was stock, below MIN_SOLD' : `were served, below the default MIN_SOLD of ${percent(limit)}`);
+  },
   http_req_failed: (ratio) => `${percent(ratio)} of requests failed`,
   purchase_latency: (time, threshold) => `latency missed ${threshold} with ${ms(time, ' ms') ?? 'n/a'}`,
   slow_purchases: (n) => counted(n, 'slow purchase'),

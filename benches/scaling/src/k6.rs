@@ -22,6 +22,8 @@ pub async fn cost() -> Result<f64, Cause> {
         let before = (children_cpu()?, ended(&locklab).await?);
         let mut k6 = Command::new("k6");
         k6.args(["run", "--quiet", "-e", &format!("BASE_URL=http://{}", locklab.address)]);
+        // Poisson arrivals would add the cost of skipped iterations.
+        k6.args(["-e", "ARRIVALS=even"]);
         k6.args(["-e", "RATE=500", "-e", &format!("DURATION={seconds}s"), SCRIPT]);
         // It exits with an error if the machine is slow. What counts is how many purchases it made.
         k6.stdout(Stdio::null()).stderr(Stdio::null()).status()?;

@@ -112,6 +112,7 @@ spec:
                   - {key: strategies.js, path: lib/strategies.js}
                   - {key: summary.js, path: lib/summary.js}
                   - {key: text.js, path: lib/text.js}
+                  - {key: throughput.js, path: lib/throughput.js}
                   - {key: untested.js, path: lib/untested.js}
                   - {key: variable-names.js, path: lib/variable-names.js}
                   - {key: verdicts.js, path: lib/verdicts.js}
