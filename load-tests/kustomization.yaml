@@ -67,6 +67,7 @@ configMapGenerator:
       - lib/text.js
       - lib/throughput.js
       - lib/untested.js
+      - lib/users-file.js
       - lib/variable-names.js
       - lib/verdicts.js
       - lib/winner.js

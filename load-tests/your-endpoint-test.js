@@ -6,18 +6,16 @@ import { sleep } from 'k6';
 import exec from 'k6/execution';
 import { Counter, Gauge } from 'k6/metrics';
 
-import { text, wholeNumber } from './lib/config.js';
 import {
   answerRows, doubtOf, failureOf, notesOf, oversoldOf, passOf, soldOf,
 } from './lib/endpoint-verdict.js';
 import {
-  IS_RESENDABLE, REQUEST_METHOD, SHOWN_ENDPOINT, prepare, sharingOf, warmUp,
+  IS_RESENDABLE, REQUEST_METHOD, SHOWN_ENDPOINT, STOCK, VUS, headerProblem, prepare, sharingOf, warmUp,
 } from './lib/endpoint.js';
 import { abort, guarded } from './lib/errors.js';
 import { statistic } from './lib/facts.js';
 import { registerOptions } from './lib/load-flags.js';
 import { allOf, countVu, everyVu, series } from './lib/metrics.js';
-import { USERS } from './lib/placeholders.js';
 import { bodiesOf, bodyLines, recordBody } from './lib/response-bodies.js';
 import { TREND_STATS, requireOwnOptions } from './lib/run.js';
 import { ANSWERS, COMPETING, OUTCOMES, answerOf, outcomeOf } from './lib/sale-rule.js';
@@ -25,20 +23,15 @@ import { HAS_COUNT, awaitSales, longestWaitMs, readCount } from './lib/sales-cou
 import { summary } from './lib/summary.js';
 import { counted, ms } from './lib/text.js';
 
-// No default: a wrong guess would report an oversell that did not happen.
-text('STOCK', '', /./, 'the number of units in stock');
-const STOCK = wholeNumber('STOCK', undefined, 1, 5000);
-const USERS_MAX = USERS ? USERS.length : Infinity;
-const VUS = wholeNumber('VUS', Math.max(STOCK + 1, Math.min(Math.max(50, 2 * STOCK), USERS_MAX)), STOCK + 1, 10000);
-if (VUS > USERS_MAX) {
-  throw new Error(`USERS_FILE has ${counted(USERS_MAX, 'user')}, but the race needs ${VUS}: one per VU, and more than STOCK`);
-}
 /** Time for all VUs to connect. */
 const LEAD_MS = 1000 + 5 * VUS;
 
 const purchases = new Counter('purchases');
 const responses = new Counter('responses');
 const competed = new Counter('competed');
+/** A repeated idempotency key gets a stored response, and a locked session waits for its turn. */
+const distinctKeys = new Gauge('distinct_keys');
+const distinctSessions = new Gauge('distinct_sessions');
 const startDelay = new Gauge('start_delay', true);
 const reconnects = new Counter('reconnects');
 const countedSales = new Gauge('counted_sales');
@@ -61,6 +54,7 @@ export const options = {
     everyVu(VUS),
     reported(['purchases', ...OUTCOMES.map(withOutcome), ...ANSWERS.map(withAnswer)]),
     { [withOutcome('sold')]: [`count<=${STOCK}`], competed: [`count>${STOCK}`] },
+    { distinct_keys: [`value>${STOCK}`], distinct_sessions: ['value>1'] },
     HAS_COUNT ? {
       ...reported([withState('unread')]),
       [withState('settled')]: ['count==1'],
@@ -81,16 +75,22 @@ function optionProblem(sharing) {
   if (IS_RESENDABLE && !noConnectionReuse) {
     return 'k6 may silently resend this request on a reused connection: unset K6_NO_CONNECTION_REUSE';
   }
-  return sharing.key && !HAS_COUNT &&
-    'requests share an Idempotency-Key, so one sale would be confirmed many times: use {uuid} as the key, or set COUNT_URL';
+  if (HAS_COUNT) return undefined;
+  if (sharing.keys < VUS) {
+    return 'requests share an Idempotency-Key, so one sale would be confirmed many times: use {uuid} as the key, or set COUNT_URL';
+  }
+  return sharing.keyAcrossRuns &&
+    'the Idempotency-Key is the same in every run, so the responses may be stored ones: add {run} to the key, or set COUNT_URL';
 }
 
 // A problem is returned, not thrown: the summary sees only the data of a setup that completed.
 export function setup() {
   requireOwnOptions();
-  const sharing = sharingOf(VUS);
-  const unsuitable = optionProblem(sharing);
+  const sharing = sharingOf();
+  const unsuitable = optionProblem(sharing) || headerProblem();
   if (unsuitable) return { problem: unsuitable };
+  distinctKeys.add(sharing.keys);
+  distinctSessions.add(sharing.lockedSessions);
   const { status, error } = warmUp();
   if (status === 0) return { problem: `no response from ${SHOWN_ENDPOINT} (${error}): check URL` };
   const { count: before, problem } = HAS_COUNT ? readCount() : {};

@@ -84,33 +84,36 @@ function contentionDoubt(race) {
   return competed <= stock && `no request was rejected for lack of stock: ${described(answers)}`;
 }
 
+/** Why the requests could not have oversold, whatever the service does about its stock. */
+function sharingDoubt({ sharing: { keys, lockedSessions }, stock, vus }) {
+  if (keys <= stock) {
+    return `${vus} requests had ${counted(keys, 'distinct Idempotency-Key')}, too few to oversell a stock of ${stock}. Use {uuid} as the key`;
+  }
+  return lockedSessions === 1 &&
+    'all requests had one session, which PHP and ASP.NET serve one at a time. Give each VU its own, from USERS_FILE';
+}
+
 /** Why a run that did not pass has not confirmed an oversell either; null if it has. */
 export function doubtOf(race, reasons) {
   if (oversoldOf(race) > 0) return null;
   if (total(race.answers) < race.vus) return `only ${total(race.answers)} of ${race.vus} requests completed`;
-  return (race.count ? countDoubt(race) : responseDoubt(race)) || contentionDoubt(race) || reasons;
+  return sharingDoubt(race) || (race.count ? countDoubt(race) : responseDoubt(race)) || contentionDoubt(race) || reasons;
 }
 
 function sourceOf({ count }) {
   return count ? ', according to COUNT_URL' : '';
 }
 
-/** What may make a verdict wrong, for its first line. */
-function replayWarning({ count, sharing }) {
-  return sharing.keyAcrossRuns && !count
-    ? '; warning: these may be stored responses of an earlier run, because Idempotency-Key lacks {run}' : '';
-}
-
 export function failureOf(race) {
   const oversold = oversoldOf(race);
-  return `${oversold} oversold (${race.stock + oversold} sold, stock ${race.stock})${sourceOf(race)}${replayWarning(race)}`;
+  return `${oversold} oversold (${race.stock + oversold} sold, stock ${race.stock})${sourceOf(race)}`;
 }
 
 export function passOf(race) {
   const excluded = excludedOf(race);
   return `${race.stock} of ${race.stock} sold, none oversold${sourceOf(race)}` +
     `${excluded.length > 0 ? `; ${described(excluded)}, and never competed` : ''}` +
-    `${race.sharing.session ? '; warning: requests shared a session, which may hide a race' : ''}${replayWarning(race)}`;
+    `${race.sharing.session ? '; warning: requests shared a session, which may hide a race' : ''}`;
 }
 
 export function notesOf(race) {
@@ -130,7 +133,7 @@ export function notesOf(race) {
       'If your service rejects requests while its lock is held, test with one unit in stock.'],
     [count?.isSettled && !isOversold,
       `The count was stable for ${SETTLE_MS / 1000} s. If your service may decide later than that, raise SETTLE.`],
-    [sharing.keyAcrossRuns && count && sold === 0,
+    [sharing.keyAcrossRuns && sold === 0,
       'Your service may have replayed an earlier run: add {run} to Idempotency-Key.'],
     [sharing.session && !isOversold,
       'PHP and other frameworks handle the requests of one session one at a time.',

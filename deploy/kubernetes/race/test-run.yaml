@@ -114,6 +114,7 @@ spec:
                   - {key: text.js, path: lib/text.js}
                   - {key: throughput.js, path: lib/throughput.js}
                   - {key: untested.js, path: lib/untested.js}
+                  - {key: users-file.js, path: lib/users-file.js}
                   - {key: variable-names.js, path: lib/variable-names.js}
                   - {key: verdicts.js, path: lib/verdicts.js}
                   - {key: winner.js, path: lib/winner.js}
