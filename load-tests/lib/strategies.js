@@ -5,6 +5,7 @@ import exec from 'k6/execution';
 
 import { listStrategies } from './client.js';
 import { list, listsOnly, markUnused, misnamedProblem, restrict, someOf, word } from './config.js';
+import { abort } from './errors.js';
 import { requireOwnOptions } from './run.js';
 
 const KNOWN = [
@@ -90,7 +91,7 @@ export function requireStrategies(locks) {
   const unavailable = strategies.filter((it) => !it.available);
   if (chosen && unavailable.length > 0) {
     const causes = unavailable.map(({ name, reason }) => `${name} (${reason})`);
-    exec.test.abort(`${variable} names what is not available on this server: ${causes.join(', ')}`);
+    abort(`${variable} names what is not available on this server: ${causes.join(', ')}`);
   }
   unavailable.forEach(({ name, reason }) => {
     console.warn(`${name} is skipped, because it is not available on this server: ${reason}`);

@@ -10,6 +10,7 @@ mod comparisons;
 mod contention;
 mod demo;
 mod distributed;
+mod evidence;
 mod failover;
 mod faulty_servers;
 mod ignored_variables;
@@ -22,6 +23,8 @@ mod race_work;
 mod settings;
 mod small_shop;
 mod stub_servers;
+mod throughput;
+mod users_file;
 mod variables_and_summaries;
 mod verdicts;
 mod your_endpoint;
@@ -58,7 +61,7 @@ async fn smoke_buys_once_under_every_strategy() {
 async fn oversell_passes_with_a_lock() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
-    let run = k6(&server.url, "oversell-test.js", &["STOCK=5", "DELAY=5ms", "TTL=60s"]).await;
+    let run = k6(&server.url, "oversell-test.js", &["STOCK=5", "DELAY=100ms", "TTL=60s"]).await;
     let verdict = format!("PASS: {} of 5 sold, none oversold", run.report["ledger"]["sold"]);
     let run = run.assert_exit_code(0).assert_verdict(&verdict);
     // Fifty samples are too few for p99, which k6 would interpolate.
@@ -78,8 +81,7 @@ async fn oversell_reports_buyers_turned_away_unless_they_retry() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
     let race = ["STOCK=500", "VUS=6", "TTL=60s"];
-    let verdict =
-        "PASS: 1 of 500 sold, none oversold; 5 of 6 buyers turned away with stock left; the";
+    let verdict = "PASS: 1 of 500 sold, none oversold; 5 of 6 buyers turned away with stock left\n";
     let run = overlapping(&server, 6, "oversell-test.js", &race).await;
     run.assert_exit_code(0).assert_verdict(verdict).assert_output("RETRY=jitter");
     let retrying = [&race[..], &["RETRY=jitter", "DELAY=100ms"]].concat();
@@ -169,7 +171,7 @@ async fn high_load_passes_with_a_lock_and_fails_on_lost_updates() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
     let stub = Stub::with_purchases(&oversold(), |_| Purchase::Slow(200)).await;
-    let load = ["DURATION=4s", "RATE=25", "PRODUCTS=10", "TTL=60s"];
+    let load = ["DURATION=4s", "RATE=25", "PRODUCTS=10", "TTL=60s", "ARRIVALS=even"];
     let generous = [&load[..], &["VUS=110", "P95_MS=60000", "P99_MS=60000"]].concat();
     let tight = [&load[..], &["VUS=1", "P95_MS=1", "P99_MS=1"]].concat();
     let (run, control) = tokio::join!(
@@ -202,7 +204,7 @@ async fn high_load_passes_with_a_lock_and_fails_on_lost_updates() {
 async fn rejected_requests_are_excluded_from_latency() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&["--max-in-flight", "1"]);
-    let load = ["DURATION=4s", "RATE=20", "VUS=90", "PRODUCTS=1", "DELAY=300ms"];
+    let load = ["DURATION=4s", "RATE=20", "VUS=90", "PRODUCTS=1", "DELAY=300ms", "ARRIVALS=even"];
     let run = k6(&server.url, "high-load-test.js", &load).await.assert_exit_code(THRESHOLD_CROSSED);
     assert!(run.report["outcomes"]["shed"].as_u64() > Some(10), "{}", run.text);
     assert!(run.report["latency_ms"]["p50"].as_f64() >= Some(300.0), "{}", run.text);
@@ -220,7 +222,7 @@ async fn rejected_requests_are_excluded_from_latency() {
 async fn breakpoint_counts_only_purchases_that_got_the_lock() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
-    let ramp = ["MAX_RATE=40", "DURATION=4s", "VUS=90", "SLOW_MS=60000"];
+    let ramp = ["MAX_RATE=40", "DURATION=4s", "VUS=90", "SLOW_MS=60000", "ARRIVALS=even"];
     let hot = [&ramp[..], &["PRODUCTS=1", "DELAY=500ms", "TTL=60s"]].concat();
     let run = k6(&server.url, "breakpoint-test.js", &hot).await;
     let run = run.assert_exit_code(0).assert_output("limited by the `safe` lock");
@@ -239,7 +241,7 @@ async fn spike_passes_with_a_lock_and_judges_each_phase() {
     let failing =
         |number| [Purchase::Slow(100), Purchase::Unavailable, Purchase::Error][number % 3];
     let stub = Stub::with_purchases(&oversold(), failing).await;
-    let load = ["DURATION=4s", "PRODUCTS=5", "TTL=60s"];
+    let load = ["DURATION=4s", "PRODUCTS=5", "TTL=60s", "ARRIVALS=even"];
     let generous = [&load[..], &["RATE=3", "SPIKE_RATE=6", "VUS=65", "P95_MS=60000"]].concat();
     let tight = [&load[..], &["RATE=10", "SPIKE_RATE=30", "VUS=1", "P95_MS=1"]].concat();
     let (run, control) = tokio::join!(
@@ -275,7 +277,7 @@ async fn soak_monitors_the_server() {
         json!("process_resident_memory_bytes {request}000000\nprocess_open_fds {request}\n");
     let stub = Stub::start(&leaking).await;
     // Growth needs a second sample, after the first third of the run.
-    let load = ["DURATION=7s", "RATE=2", "VUS=20", "TTL=60s"];
+    let load = ["DURATION=7s", "RATE=2", "VUS=150", "TTL=60s"];
     let generous = [&load[..], &["GROWTH_MB=1000", "GROWTH_FDS=10000"]].concat();
     let tight = [&load[..], &["GROWTH_MB=1", "GROWTH_FDS=1"]].concat();
     let (run, control) = tokio::join!(

@@ -1,5 +1,7 @@
 //! The arrivals of an open model, and the share of its clients that must buy.
 
+use std::collections::BTreeSet;
+
 use serde_json::json;
 
 use super::stub_servers::{Purchase, Stub};
@@ -15,10 +17,10 @@ const BUSY: &str = r#"{"outcome": "busy", "retries": 0, "wait_ms": 0, "contended
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
-async fn poisson_arrivals_keep_the_rate_and_pick_products_at_random() {
+async fn default_arrivals_keep_the_rate_and_pick_products_at_random() {
     let _cpu = reserve(Share::Core).await;
     let stub = Stub::start(&answer()).await;
-    let load = ["ARRIVALS=poisson", "RATE=50", "DURATION=4s", "PRODUCTS=2", "VUS=200"];
+    let load = ["RATE=50", "DURATION=4s", "PRODUCTS=2", "VUS=200"];
     let run = k6(&stub.url, "high-load-test.js", &load).await.assert_output("Arrivals: poisson");
     let count = |name: &str| run.report["metrics"][name]["values"]["count"].as_f64().unwrap_or(0.0);
     let scheduled = count("iterations") + count("dropped_iterations");
@@ -34,14 +36,63 @@ async fn poisson_arrivals_keep_the_rate_and_pick_products_at_random() {
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
-async fn every_load_script_takes_arrivals_and_min_sold() {
+async fn every_load_script_has_poisson_arrivals_and_takes_min_sold() {
     let _cpu = reserve(Share::Core).await;
     let stub = Stub::with_purchases(&answer(), |_| Purchase::Body(BUSY)).await;
-    let load = ["RATE=20", "SPIKE_RATE=20", "MAX_RATE=40", "DURATION=2s", "PRODUCTS=1"];
-    let variables = [&load[..], &["ARRIVALS=poisson", "MIN_SOLD=99%"]].concat();
+    let load = ["RATE=20", "SPIKE_RATE=21", "MAX_RATE=40", "DURATION=2s", "PRODUCTS=1"];
+    let variables = [&load[..], &["MIN_SOLD=99%"]].concat();
     for script in ["high-load-test.js", "breakpoint-test.js", "spike-test.js", "soak-test.js"] {
         let run = k6(&stub.url, script, &variables).await.assert_crossed("sold_share");
         assert_eq!(run.assert_output("One in 10 iterations").report["arrivals"], "poisson");
+    }
+}
+
+/// Only the first client buys. A closed loop collides on purpose, and so has no default.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn by_default_half_of_the_clients_of_an_open_model_must_be_served() {
+    const SOLD_OUT: &str = r#"{"outcome": "sold_out", "retries": 0, "wait_ms": 0}"#;
+    let _cpu = reserve(Share::Core).await;
+    let run = async |others: fn(usize) -> Purchase, variables: &[&str]| {
+        let stub = Stub::with_purchases(&answer(), others).await;
+        let load = ["ARRIVALS=even", "RATE=5", "DURATION=1s", "PRODUCTS=1"];
+        k6(&stub.url, "high-load-test.js", &[&load[..], &NO_LATENCY_LIMITS, variables].concat())
+            .await
+    };
+    let busy = |number| if number == 0 { Purchase::Normal } else { Purchase::Body(BUSY) };
+    let missed = run(busy, &[]).await.assert_crossed_only(&["sold_share"]);
+    missed.assert_output("of clients were served, below the default MIN_SOLD of 50%");
+    run(busy, &["MIN_SOLD=0%"]).await.assert_exit_code(0);
+    let closed = run(busy, &["--vus=1", "--iterations=5", "ARRIVALS="]).await.assert_exit_code(0);
+    assert_eq!(closed.assert_output("Arrivals: closed loop").report["purchases"], 5);
+    let flash_sale = |number| match number {
+        0 => Purchase::Normal,
+        1 | 2 => Purchase::Body(BUSY),
+        _ => Purchase::Body(SOLD_OUT),
+    };
+    run(flash_sale, &[]).await.assert_exit_code(0);
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_given_latency_limit_replaces_the_defaults() {
+    let _cpu = reserve(Share::Core).await;
+    let stub = Stub::start(&answer()).await;
+    for (script, limit, expected) in [
+        ("high-load-test.js", "P99_MS=", &["p(95)<500", "p(99)<1000"][..]),
+        ("high-load-test.js", "P99_MS=2000", &["p(99)<2000"]),
+        ("high-load-test.js", "P95_MS=2000", &["p(95)<2000"]),
+        ("spike-test.js", "P99_MS=2000", &["p(99)<2000"]),
+        ("soak-test.js", "P99_MS=2000", &["p(99)<2000"]),
+        ("breakpoint-test.js", "P99_MS=2000", &["p(99)<2000"]),
+    ] {
+        let load = [limit, "RATE=2", "SPIKE_RATE=3", "MAX_RATE=9", "DURATION=1s", "PRODUCTS=1"];
+        let run = k6(&stub.url, script, &load).await;
+        let all = run.report["thresholds"].as_array().unwrap().iter();
+        let limits = all.filter_map(|it| it["threshold"].as_str()).filter(|it| it.starts_with('p'));
+        assert_eq!(BTreeSet::from_iter(limits), expected.iter().copied().collect(), "{script}");
     }
 }
 
@@ -89,9 +140,9 @@ async fn even_arrivals_warn_if_they_hide_contention() {
         response["hold_ms"] = json!(hold_ms);
         response["contended"] = json!(contended);
         let stub = Stub::start(&response).await;
-        let load = ["RATE=2", "DURATION=1s", "PRODUCTS=1"];
+        let load = ["ARRIVALS=even", "RATE=2", "DURATION=1s", "PRODUCTS=1"];
         let run = k6(&stub.url, "high-load-test.js", &load).await.assert_output("Arrivals: even");
-        assert_eq!(run.text.contains("set ARRIVALS=poisson"), is_hidden, "{}", run.text);
+        assert_eq!(run.text.contains("unset ARRIVALS"), is_hidden, "{}", run.text);
     }
 }
 
@@ -102,7 +153,7 @@ async fn the_default_number_of_vus_covers_the_work() {
     let _cpu = reserve(Share::Core).await;
     let stub = Stub::start(&answer()).await;
     for (work, vus) in [("DELAY=", 10), ("DELAY=1.5s", 16)] {
-        let load = [work, "RATE=4", "DURATION=3s", "PRODUCTS=1"];
+        let load = [work, "ARRIVALS=even", "RATE=4", "DURATION=3s", "PRODUCTS=1"];
         let run = k6(&stub.url, "high-load-test.js", &load).await;
         assert_eq!(run.report["metrics"]["vus_max"]["values"]["max"], vus, "{}", run.text);
     }

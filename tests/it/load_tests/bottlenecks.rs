@@ -98,7 +98,15 @@ async fn unsent_clients_need_more_vus_and_no_longer_wait() {
     let response = server_with("busy", 1_000, true, &[]);
     let queueing = |number| Purchase::Slow(if number == 0 { 1 } else { 1_000 });
     let stub = Stub::with_purchases(&response, queueing).await;
-    let load = ["RATE=20", "DURATION=2s", "VUS=8", "PRODUCTS=1", "RETRY=notify", "WAIT=1s"];
+    let load = [
+        "RATE=20",
+        "DURATION=2s",
+        "VUS=8",
+        "PRODUCTS=1",
+        "RETRY=notify",
+        "WAIT=1s",
+        "ARRIVALS=even",
+    ];
     let run = k6(&stub.url, "high-load-test.js", &load).await.assert_output("raise VUS");
     assert!(!run.text.contains("raise WAIT"), "{}", run.text);
 }
@@ -110,7 +118,8 @@ async fn unsent_clients_need_more_vus_and_no_longer_wait() {
 async fn too_few_vus_are_no_break() {
     let _cpu = reserve(Share::Core).await;
     let stub = Stub::with_purchases(&answer(), |_| Purchase::Slow(500)).await;
-    let ramp = ["MAX_RATE=100", "DURATION=4s", "VUS=1", "PRODUCTS=1", "SLOW_MS=60000"];
+    let ramp =
+        ["MAX_RATE=100", "DURATION=4s", "VUS=1", "PRODUCTS=1", "SLOW_MS=60000", "ARRIVALS=even"];
     let run = k6(&stub.url, "breakpoint-test.js", &ramp).await;
     let run = run.assert_crossed_only(&["dropped_iterations"]).assert_verdict("INCONCLUSIVE: ");
     assert_eq!(run.report["bottleneck"], "generator", "{}", run.text);
@@ -127,7 +136,7 @@ async fn breakpoint_blames_the_lock_only_if_purchases_wait_for_it() {
         let response = server_with("sold", wait_ms, true, &[]);
         let hanging = |number| if number < 5 { Purchase::Slow(1) } else { Purchase::Silent };
         let stub = Stub::with_purchases(&response, hanging).await;
-        let ramp = ["MAX_RATE=100", "DURATION=20s", "VUS=40", "PRODUCTS=1"];
+        let ramp = ["MAX_RATE=100", "DURATION=20s", "VUS=40", "PRODUCTS=1", "ARRIVALS=even"];
         k6(&stub.url, "breakpoint-test.js", &ramp).await.assert_crossed("dropped_iterations")
     };
     let (waiting, idle) = tokio::join!(run(60_000), run(0));
@@ -138,15 +147,15 @@ async fn breakpoint_blames_the_lock_only_if_purchases_wait_for_it() {
     assert_eq!(idle.assert_verdict("FAIL: broke at ").report["lock_bound"], false);
 }
 
-/// In the stub's metrics, each turn takes very long, no time, or 10 ms of a latency of 500 ms. An
-/// older server has no such metric, and a proxy may hide the route.
+/// In the stub's metrics, each turn takes very long, no time, or 10 ms of a latency of 500 ms. A
+/// proxy may hide the metric, or the route.
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn load_tests_say_if_locklab_was_the_limit() {
     let _cpu = reserve(Share::Core).await;
     let load = ["DURATION=1s", "RATE=3", "SPIKE_RATE=4", "MAX_RATE=9", "VUS=30", "PRODUCTS=1"];
-    let limits = ["P95_MS=60000", "P99_MS=60000", "SLOW_MS=60000"];
+    let limits = ["P95_MS=60000", "P99_MS=60000", "SLOW_MS=60000", "ARRIVALS=even"];
     let run = async |script, sum: Option<&str>, missing| {
         let mut response = answer();
         if let Some(sum) = sum {

@@ -24,7 +24,14 @@ async fn comparisons_name_a_correct_winner_and_link_to_their_products() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
     // k6 interrupts the purchases of a turn shortly after their WAIT.
-    let locks = ["LOCKS=none, mutex ,,atomic,", "RATE=4", "DURATION=1s", "WAIT=4s", "TTL=60s"];
+    let locks = [
+        "LOCKS=none, mutex ,,atomic,",
+        "RATE=4",
+        "DURATION=1s",
+        "WAIT=4s",
+        "TTL=60s",
+        "DELAY=400ms",
+    ];
     let policies =
         ["POLICIES= none, notify,fifo", "RATE=10", "DURATION=1s", "WAIT=7s", "DELAY=200ms"];
     let (locks, policies) = tokio::join!(

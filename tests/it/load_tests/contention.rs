@@ -5,13 +5,10 @@ use std::time::Duration;
 use serde_json::json;
 use tokio::time;
 
-use super::{
-    purchase_gate::{Gate, overlapping},
-    stub_servers::Stub,
-};
+use super::purchase_gate::{Gate, overlapping};
 use crate::support::{
     cpu_budget::{Share, reserve},
-    k6::{Run, Running, answer, k6},
+    k6::{Run, Running, k6},
     locklab_server::Server,
     metrics::{total, value},
     polling::until,
@@ -57,7 +54,9 @@ async fn one_holder_and_nine_waiters_are_ninety_percent() {
         ("postgres-row", "none"),
     ] {
         server.wait_until_available(lock).await;
-        let run = race_behind_one_holder(&server, lock, retry).await.assert_exit_code(0);
+        let run = race_behind_one_holder(&server, lock, retry).await;
+        // In one process, `fifo` leaves the lock untested.
+        let run = run.assert_verdict(if retry == "fifo" { "INCONCLUSIVE" } else { "PASS" });
         assert_eq!(run.report["contention"], 0.9, "{lock}, {retry}: {}", run.text);
         until(&format!("/live shows {lock} with {retry}"), async || {
             let live = server.get("/live").await.text;
@@ -92,26 +91,4 @@ async fn summaries_give_contention_and_the_retries_of_the_server() {
 
     let run = k6(&server.url, "oversell-test.js", &["VUS=4", "LOCK=optimistic"]).await;
     assert_eq!(run.assert_exit_code(0).report.get("contention"), Some(&json!(null)));
-}
-
-/// An older server lacks `contended`, and its responses do not show a wait in a queue.
-#[tokio::test]
-#[ignore = "slow"]
-#[cfg(feature = "slow-tests")]
-async fn contention_is_inferred_only_if_the_server_does_not_send_it() {
-    let _cpu = reserve(Share::Core).await;
-    for (contended, retry, expected) in [
-        (Some(false), "RETRY=jitter", json!(0)),
-        (None, "RETRY=jitter", json!(1)),
-        (None, "RETRY=fifo", json!(null)),
-    ] {
-        let mut response = answer();
-        response["retries"] = json!(1);
-        if let Some(contended) = contended {
-            response["contended"] = json!(contended);
-        }
-        let stub = Stub::start(&response).await;
-        let run = k6(&stub.url, "oversell-test.js", &["VUS=2", retry]).await;
-        assert_eq!(run.assert_exit_code(0).report["contention"], expected, "{retry}");
-    }
 }

@@ -23,7 +23,15 @@ async fn slow_server_fails_the_run() {
     let _cpu = reserve(Share::Core).await;
     let slow = Behaviour { latency: Duration::from_millis(100), ..Behaviour::default() };
     let stub = Stub::with(&answer(), slow).await;
-    let ramp = ["MAX_RATE=10", "DURATION=4s", "VUS=30", "PRODUCTS=1", "SLOW_MS=1", "SLOW_MAX=0"];
+    let ramp = [
+        "MAX_RATE=10",
+        "DURATION=4s",
+        "VUS=30",
+        "PRODUCTS=1",
+        "SLOW_MS=1",
+        "SLOW_MAX=0",
+        "ARRIVALS=even",
+    ];
     let others = async {
         k6(&stub.url, "breakpoint-test.js", &ramp).await.assert_crossed("slow_purchases");
         // The first sample takes longer than the load, so there is no second one to compare.

@@ -1,8 +1,14 @@
-//! A variable that the user set is used, or a note names it.
+//! A variable that the user set is used, or stops the run. If the result is true without it, a note
+//! names it.
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
-use crate::support::{k6::k6, locklab_server::Server};
+use super::stub_servers::Stub;
+use crate::support::{
+    cpu_budget::{Share, reserve},
+    k6::{SCRIPT_EXCEPTION, answer, k6},
+    locklab_server::Server,
+};
 
 /// The notes of a smoke test about its variables, and its settings.
 async fn smoke(server: &Server, variables: &str) -> (String, Value) {
@@ -18,15 +24,47 @@ async fn smoke(server: &Server, variables: &str) -> (String, Value) {
 }
 
 #[tokio::test]
-async fn other_names_and_near_misses_are_named() {
+async fn variables_of_other_programs_are_named() {
     let server = Server::start(&[]);
-    let strays = "WORK=9ms LATENCY=2ms P99=5 MINSOLD=9% retry=fixed TLL=1s SUMMARYHTML=a";
+    let strays = "WORK=/scratch LATENCY=2ms P99=5 MINSOLD=9% POLICY=strict STRATEGY=none";
     let shell = "BASH=/bin/bash DATE=today HOME=/tmp LANG=C PORT=1 USER=ann";
     let (notes, _) = smoke(&server, &format!("LOCK=Safe {strays} {shell}")).await;
-    let ignored = "LATENCY, MINSOLD, P99, SUMMARYHTML, TLL, WORK, retry.\n";
-    assert!(notes.contains(&format!("does not use them: {ignored}")), "{notes}");
-    assert!(notes.contains("Instead of WORK, set DELAY."), "{notes}");
-    assert!(!notes.contains("MIN_SOLD"), "a smoke test has no use for it: {notes}");
+    let ignored = "LATENCY, MINSOLD, P99, POLICY, STRATEGY, WORK.";
+    assert!(notes.ends_with(&format!("does not use them: {ignored}")), "{notes}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_setting_under_the_wrong_name_stops_the_run() {
+    let _cpu = reserve(Share::Core).await;
+    let mut response = answer();
+    response["added"] = json!([{"name": "unlink"}]);
+    let stub = Stub::start(&response).await;
+    for (script, variable, meant) in [
+        ("oversell-test.js", "STRATEGY=none", "LOCK"),
+        ("oversell-test.js", "STRATEGY=unlink", "LOCK"),
+        ("oversell-test.js", "lock=None", "LOCK"),
+        ("oversell-test.js", "LOCKS=none,mutex", "LOCK"),
+        ("oversell-test.js", "POLICIES=jitter", "RETRY"),
+        ("oversell-test.js", "TLL=1s", "TTL"),
+        ("oversell-test.js", "mistake=wrong-key", "MISTAKE"),
+        ("high-load-test.js", "WORK=100ms", "DELAY"),
+        ("high-load-test.js", "DELAY_MS=100", "DELAY"),
+        ("high-load-test.js", "P99=300", "P99_MS"),
+        ("breakpoint-test.js", "RATE=100", "MAX_RATE"),
+        ("smoke-test.js", "STRATEGY=none", "LOCK"),
+        ("smoke-test.js", "locks=none,safe", "LOCKS"),
+        ("retry-comparison-test.js", "POLICY=fifo", "POLICIES"),
+    ] {
+        let name = variable.split('=').next().unwrap();
+        let run = k6(&stub.url, script, &[variable]).await.assert_exit_code(SCRIPT_EXCEPTION);
+        run.assert_output(&format!("does not read {name}. Set {meant} instead"));
+    }
+    assert!(stub.purchases().is_empty());
+    // The value is no strategy, it is the default, or k6's flag gives the setting.
+    let harmless = ["STRATEGY=rolling", "LOCKS=safe", "CONCURRENCY=4", "--vus=2"];
+    k6(&stub.url, "oversell-test.js", &harmless).await.assert_exit_code(0);
 }
 
 #[tokio::test]
@@ -35,7 +73,8 @@ async fn other_names_and_near_misses_are_named() {
 async fn retry_settings_are_used_or_named() {
     let server = Server::start(&[]);
     for (variables, note, setting, value) in [
-        ("LOCK=safe WAIT=3s", "them: WAIT.\nNo purchase retries", "wait_ms", 3_000),
+        ("LOCK=safe WAIT=3s", "", "max_retries", 1_000),
+        ("LOCK=safe RETRY=none WAIT=3s", "them: WAIT.\nNo purchase retries", "wait_ms", 3_000),
         ("LOCK=queue WAIT=3s", "", "wait_ms", 3_000),
         ("LOCK=atomic RETRY=fixed TTL=1s", "them: RETRY, TTL.", "ttl_ms", 1_000),
         ("LOCK=safe RETRY=Fixed BASE=4s", "", "cap_ms", 4_000),

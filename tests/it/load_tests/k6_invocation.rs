@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use tokio::net::TcpListener;
 
 use crate::{
-    load_tests::stub_servers::{Behaviour, Stub},
+    load_tests::stub_servers::Stub,
     support::{
         cpu_budget::{Share, reserve},
         k6::{
@@ -18,12 +18,12 @@ use crate::{
         polling::until,
         port::Port,
         proxy::Proxy,
-        repository::read,
     },
 };
 
 /// The shortest run of `high-load-test.js`, without latency limits.
-const BRIEF_LOAD: [&str; 4] = ["DURATION=1s", "RATE=5", "P95_MS=60000", "P99_MS=60000"];
+const BRIEF_LOAD: [&str; 5] =
+    ["DURATION=1s", "RATE=5", "P95_MS=60000", "P99_MS=60000", "ARRIVALS=even"];
 
 /// All scripts share the client and the summary that these variables affect.
 #[tokio::test]
@@ -87,24 +87,19 @@ async fn outage_of_an_unused_store_is_ignored() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&["--mysql-url", "mysql://root@127.0.0.1:1/locklab"]);
     server.wait_until_unavailable("mysql-row").await;
-    let run = k6(&server.url, "smoke-test.js", &["LOCKS=atomic,mysql-row"]).await;
+    let run = k6(&server.url, "smoke-test.js", &["TTL=30s"]).await;
     run.assert_exit_code(0).assert_output("mysql-row was skipped");
 }
 
-/// A skipped strategy leaves the exit code at 0, so these checks search the summary.
 #[tokio::test]
-async fn the_compose_checks_detect_a_skipped_strategy() {
+async fn a_named_strategy_is_never_skipped() {
     let _cpu = reserve(Share::Core).await;
     let stub = Stub::start(&stub_response(&[("safe", true), ("etcd", false)])).await;
-    let summary = async |locks| k6(&stub.url, "smoke-test.js", &[locks]).await.text;
-    let skipping = summary("LOCKS=safe,etcd").await;
-    let complete = summary("LOCKS=safe").await;
-    for (file, quote) in [(".github/workflows/test.yml", '\''), ("tests/compose/check.py", '"')] {
-        let text = read(file);
-        let mut lines = text.lines().skip_while(|line| !line.contains("smoke-test.js"));
-        let words = lines.nth(1).unwrap().split(quote).nth(1).unwrap();
-        assert!(skipping.contains(words) && !complete.contains(words), "{file}: {words}");
+    for script in ["smoke-test.js", "strategy-comparison-test.js"] {
+        let run = k6(&stub.url, script, &["LOCKS=safe,etcd", "RATE=3"]).await;
+        run.assert_exit_code(ABORTED).assert_output("not available on this server: etcd (<no>");
     }
+    assert!(stub.purchases().is_empty());
 }
 
 /// Without purchases there is no latency, check or ledger to find fault with.
@@ -114,11 +109,12 @@ async fn the_compose_checks_detect_a_skipped_strategy() {
 async fn run_without_purchases_fails() {
     /// The second of two load generators, which takes the second purchase: there is none before the
     /// end of the one run, and it is too late for the first phase of the other.
-    const SECOND: [&str; 3] = ["--execution-segment=1/2:1", "DURATION=1s", "PRODUCTS=1"];
+    const SECOND: [&str; 4] =
+        ["--execution-segment=1/2:1", "ARRIVALS=even", "DURATION=1s", "PRODUCTS=1"];
     let _cpu = reserve(Share::Core).await;
     let stub = Stub::start(&answer()).await;
     let ramp = [&SECOND[..], &["MAX_RATE=2"]].concat();
-    let flat = [&SECOND[..], &["RATE=1", "SPIKE_RATE=1"]].concat();
+    let flat = [&SECOND[..], &["RATE=1", "SPIKE_RATE=2"]].concat();
     let (breakpoint, spike) = tokio::join!(
         k6(&stub.url, "breakpoint-test.js", &ramp),
         k6(&stub.url, "spike-test.js", &flat)
@@ -138,7 +134,9 @@ async fn run_without_sales_fails() {
     response["sold"] = json!(0);
     let stub = Stub::start(&response).await;
     let load = [&BRIEF_LOAD[..], &["PRODUCTS=1"]].concat();
-    k6(&stub.url, "high-load-test.js", &load).await.assert_crossed_only(&["units_sold"]);
+    k6(&stub.url, "high-load-test.js", &load)
+        .await
+        .assert_crossed_only(&["sold_share", "units_sold"]);
     let comparison = ["LOCKS=safe", "DURATION=1s", "RATE=3", "WAIT=4s"];
     let run = k6(&stub.url, "strategy-comparison-test.js", &comparison).await;
     run.assert_crossed_only(&["promise_kept{lock:safe}"]);
@@ -199,20 +197,12 @@ async fn missing_or_wrong_admin_token_is_reported() {
     }
 }
 
-/// Earlier servers take the product only in the path, and before-and-after runs need them.
 #[tokio::test]
-async fn works_with_a_server_that_takes_the_product_in_the_path() {
+async fn links_name_the_product() {
     let _cpu = reserve(Share::Core).await;
-    let earlier = Behaviour { missing: &["/stock", "/audit"], ..Behaviour::default() };
-    let stub = Stub::with(&answer(), earlier).await;
-    k6(&stub.url, "smoke-test.js", &["LOCKS=safe"]).await.assert_exit_code(0);
+    let stub = Stub::start(&answer()).await;
     let run = k6(&stub.url, "verdict.js", &["PRODUCT=sale"]).await.assert_exit_code(0);
     run.assert_output("/products/sale?lock=safe");
-    let paths: Vec<String> = stub.requests().into_iter().map(|it| it.path).collect();
-    assert_eq!(
-        paths[paths.len() - 4..],
-        ["/stock/sale", "/audit/sale", "/history/sale", "/latency"]
-    );
     // Clients remove this name from a path.
     let server = Server::start(&[]);
     k6(&server.url, "setup.js", &["PRODUCT=.."]).await.assert_exit_code(0);

@@ -1,22 +1,15 @@
 //! k6's own flags for the load, and their variables.
 
-use std::process::Command;
+use std::fs;
 
+use super::stub_servers::Stub;
 use crate::support::{
-    binary::text,
     cpu_budget::{Share, reserve},
-    k6::{ABORTED, Running, k6},
+    k6::{ABORTED, Running, answer, k6},
     locklab_server::Server,
     polling::until,
-    repository,
+    repository::{self, ROOT},
 };
-
-/// Since k6 2.1, `--vus N` alone replaces a script's scenarios with N iterations.
-fn vus_alone_is_a_scenario() -> bool {
-    let version = text(&Command::new("k6").arg("version").output().unwrap().stdout);
-    let numbers = version.trim_start_matches("k6 v").split('.').take(2);
-    numbers.map(|it| it.parse::<u32>().expect(&version)).ge([2, 1])
-}
 
 /// A client that waited for the peak would not buy for an hour.
 #[tokio::test]
@@ -48,7 +41,7 @@ async fn flags_set_the_load_of_a_race() {
         (&["--vus=3", "--duration=4s"], "3 concurrent clients for 4 s,", None),
         (&["--stage=1s:3", "--stage=3s:3"], "a ramp of up to 3 concurrent clients over 4 s,", None),
     ] {
-        let safe = [flags, &["VUS=4", "TTL=60s"]].concat();
+        let safe = [flags, &["VUS=4", "TTL=60s", "DELAY=1s"]].concat();
         let none = [flags, &["VUS=4", "LOCK=none", "DELAY=4s"]].concat();
         let race = |flags| k6(&server.url, "oversell-test.js", flags);
         let (safe, none) = tokio::join!(race(&safe), race(&none));
@@ -74,12 +67,9 @@ async fn flags_turn_an_arrival_rate_into_a_closed_loop() {
     let run = run.assert_output("this run does not use them: RATE.");
     assert!(run.report["purchases"] == 9 && !run.text.contains("offered"), "{}", run.text);
 
-    let run = load(&["--vus=2", "DURATION=1s"]).await;
-    if vus_alone_is_a_scenario() {
-        assert_eq!(run.assert_output("With --vus, also set --duration").report["purchases"], 2);
-    } else {
-        let run = run.assert_output("5 purchases/s for 1 s");
-        run.assert_output("\nThis script ignores --vus and K6_VUS without --duration");
+    for flags in [&["--vus=2"][..], &["--vus=2", "--iterations=2"]] {
+        let run = k6(&server.url, "high-load-test.js", flags).await.assert_exit_code(ABORTED);
+        run.assert_verdict("ABORTED: one purchase per client measures no throughput");
     }
 }
 
@@ -98,9 +88,35 @@ async fn every_other_script_says_that_it_has_its_own_scenarios() {
         }
     }
     let run = k6(&server.url, "setup.js", &["--vus=2", "PRODUCT=p"]).await;
-    if vus_alone_is_a_scenario() {
-        run.assert_exit_code(ABORTED).assert_output("this script has its own scenarios");
-    } else {
-        run.assert_exit_code(0).assert_output("This script ignores --vus");
+    run.assert_exit_code(ABORTED).assert_output("this script has its own scenarios");
+}
+
+/// `k6 run --scenario` does this to a script's scenarios, from k6 2.3 on.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_missing_scenario_stops_the_script() {
+    let _cpu = reserve(Share::Core).await;
+    let stub = Stub::start(&answer()).await;
+    let folder = tempfile::tempdir().unwrap();
+    let path = folder.path().join("one.js");
+    for (script, scenario) in [
+        ("retry-comparison-test.js", "none"),
+        ("ttl-violation-test.js", "fenced"),
+        ("crash-test.js", "buyers"),
+        ("soak-test.js", "arrivals"),
+        ("demo.js", "fencing"),
+        ("latency-test.js", "during"),
+    ] {
+        let script = format!("{ROOT}/load-tests/{script}");
+        let one = format!(
+            "import {{ options as own }} from '{script}';
+             export {{ default, setup }} from '{script}';
+             export const options = {{ ...own, scenarios: {{ {scenario}: own.scenarios.{scenario} }} }};"
+        );
+        fs::write(&path, one).unwrap();
+        let run = k6(&stub.url, path.to_str().unwrap(), &["VUS=2"]).await;
+        run.assert_exit_code(ABORTED).assert_output("--scenario");
     }
+    assert!(stub.purchases().is_empty());
 }

@@ -32,10 +32,11 @@ async fn every_strategy_gets_the_same_work_unless_that_could_fail_it() {
         ("LOCK=safe --vus=2 --iterations=4", 1),
     ] {
         let run = k6(&server.url, "oversell-test.js", &Vec::from_iter(settings.split(' '))).await;
-        let run = run.assert_exit_code(0);
         assert_eq!(run.report["settings"][0]["delay_ms"], work_ms, "{settings}");
         let verdict = run.report["verdict"].as_str().unwrap();
-        assert_eq!(verdict.contains("raise DELAY"), work_ms == 1, "{settings}: {verdict}");
+        // In 1 ms, the purchases may miss each other.
+        let is_missed = work_ms == 1 && verdict.starts_with("INCONCLUSIVE: no purchase met");
+        assert!(verdict.starts_with("PASS") || is_missed, "{settings}: {verdict}");
     }
 }
 

@@ -2,7 +2,10 @@
 
 use std::fs;
 
-use locklab_locks::duration::{self, BareUnit};
+use locklab_locks::{
+    duration::{self, BareUnit},
+    wait::RetryOptions,
+};
 use serde_json::{Value, json};
 
 use super::stub_servers::Stub;
@@ -39,12 +42,35 @@ async fn settings_that_are_not_sent_have_the_defaults_of_the_server() {
     let run = k6(&server.url, "smoke-test.js", &[&FILES[..], &["LOCKS=atomic"]].concat()).await;
     let api: Value = serde_json::from_str(&server.get("/openapi.json").await.text).unwrap();
     let parameters = api["paths"]["/purchase"]["get"]["parameters"].as_array().unwrap();
-    for name in ["delay", "ttl", "retry", "base", "wait", "max_retries"] {
+    for name in ["delay", "ttl", "base"] {
         let parameter = parameters.iter().find(|it| it["name"] == name).unwrap();
         assert_stated(&run, name, parameter["schema"]["default"].to_string().trim_matches('"'));
     }
     let cap = parameters.iter().find(|it| it["name"] == "cap").unwrap();
     assert_stated(&run, "cap", cap["description"].as_str().unwrap().split('`').nth(1).unwrap());
+    let RetryOptions { policy, wait, max_retries, .. } = RetryOptions::default();
+    assert_stated(&run, "retry", policy.name());
+    assert_stated(&run, "wait", &format!("{}s", wait.as_secs()));
+    assert_stated(&run, "max_retries", &max_retries.to_string());
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn wait_alone_retries_with_jitter_until_it_ends() {
+    let _cpu = reserve(Share::Core).await;
+    for (script, retry, expected) in [
+        ("oversell-test.js", "RETRY=", "jitter"),
+        ("smoke-test.js", "RETRY=", "jitter"),
+        ("smoke-test.js", "RETRY=none", "none"),
+    ] {
+        let stub = Stub::start(&answer()).await;
+        let run = k6(&stub.url, script, &["WAIT=3s", retry, "LOCK=safe", "VUS=2"]).await;
+        for settings in [&run.report["settings"][0], &stub.purchases()[0]] {
+            assert_eq!(settings["retry"], expected, "{script} {retry}");
+            assert_eq!(settings["max_retries"], 1000, "{script} {retry}");
+        }
+    }
 }
 
 #[tokio::test]
@@ -55,10 +81,10 @@ async fn each_changed_setting_is_in_the_summary_and_its_files() {
     let stub = Stub::start(&answer()).await;
     for (variable, words, member, value) in [
         ("DELAY=730ms", "730ms", "delay_ms", json!(730)),
-        ("DELAY=250", "0.25ms", "delay_ms", json!(0.25)),
+        ("DELAY=250us", "0.25ms", "delay_ms", json!(0.25)),
         ("TTL=1.5m", "90s", "ttl_ms", json!(90_000)),
-        ("TTL=170", "170ms", "ttl_ms", json!(170)),
-        ("RETRY=fifo", "fifo", "retry", json!("fifo")),
+        ("DELAY=0", "0ms", "delay_ms", json!(0)),
+        ("RETRY=notify", "notify", "retry", json!("notify")),
         ("BASE=7ms", "7ms", "base_ms", json!(7)),
         ("CAP=1300ms", "1300ms", "cap_ms", json!(1300)),
         ("BASE=7000µs", "7ms", "base_ms", json!(7)),
@@ -89,8 +115,8 @@ fn describes(settings: &Value, purchase: &Value) -> bool {
 #[cfg(feature = "slow-tests")]
 async fn every_script_states_what_the_server_received() {
     let _cpu = reserve(Share::Core).await;
-    let load = ["DURATION=1s", "RATE=3", "SPIKE_RATE=3", "MAX_RATE=20", "PRODUCTS=1", "VUS=3"];
-    let others = ["PAIRS=1", "CRASHES=1", "LOCKS=safe", "POLICIES=none,fifo"];
+    let load = ["DURATION=1s", "RATE=3", "SPIKE_RATE=4", "MAX_RATE=20", "PRODUCTS=1", "VUS=3"];
+    let others = ["PAIRS=1", "CRASHES=1", "LOCKS=safe", "POLICIES=none,fifo", "ARRIVALS=even"];
     let parameters = ["TTL=1300ms", "DELAY=3s", "WAIT=700ms", "BASE=7ms", "CAP=70ms"];
     let variables = [&load[..], &others, &parameters].concat();
     let scripts = files("load-tests", "js").into_iter().filter(|(_, text)| text.contains("./lib/"));

@@ -42,7 +42,15 @@ async fn bad_variables_are_rejected() {
         ("crash-test.js", "TTL=forever", "a duration such as 5ms or 2s"),
         ("failover-test.js", "DURATION=11m", "DURATION must be at most 10m"),
         ("high-load-test.js", "DURATION=0s", "a duration such as 30s or 5m"),
-        ("high-load-test.js", "WAIT=500", "a duration such as 5ms or 2s"),
+        ("high-load-test.js", "WAIT=500", "WAIT=500 needs a unit"),
+        ("high-load-test.js", "DELAY=100", "DELAY=100 needs a unit"),
+        ("high-load-test.js", "DURATION=60", "DURATION=60 needs a unit"),
+        ("oversell-test.js", "TTL=5000", "TTL=5000 needs a unit"),
+        ("crash-test.js", "SLACK=0.5", "SLACK=0.5 needs a unit"),
+        ("high-load-test.js", "MAX_RETRIES=5000", "a whole number from 0 to 1000"),
+        ("high-load-test.js", "BASE=5ms", "BASE needs a retry policy"),
+        ("high-load-test.js", "MISTAKE=wrong-key", "only oversell-test.js makes a MISTAKE"),
+        ("spike-test.js", "SPIKE_RATE=50", "SPIKE_RATE must be above RATE"),
         ("high-load-test.js", "ARRIVALS=random", "one of: even poisson"),
         ("high-load-test.js", "MIN_SOLD=0.99", "a percentage up to 100%"),
         ("high-load-test.js", "MIN_SOLD=101%", "a percentage up to 100%"),
@@ -73,21 +81,6 @@ async fn ignored_variables_are_reported() {
     }
 }
 
-#[tokio::test]
-#[ignore = "slow"]
-#[cfg(feature = "slow-tests")]
-async fn a_duration_without_a_unit_gets_a_warning() {
-    let _cpu = reserve(Share::Core).await;
-    let stub = Stub::start(&answer()).await;
-    k6(&stub.url, "oversell-test.js", &["VUS=2", "DELAY=100", "TTL=200"])
-        .await
-        .assert_exit_code(0)
-        .assert_output("DELAY=100 has no unit, so it is in microseconds")
-        .assert_output("TTL=200 has no unit, so it is in milliseconds");
-    let run = k6(&stub.url, "oversell-test.js", &["VUS=2", "DELAY=0", "TTL=2s"]).await;
-    assert!(!run.assert_exit_code(0).text.contains("no unit"));
-}
-
 /// A variable that is missing from the list would be ignored silently by the other scripts.
 #[test]
 fn every_variable_of_a_script_is_listed() {
@@ -105,7 +98,7 @@ fn every_variable_of_a_script_is_listed() {
     let is_shared = |path: &str| path.ends_with("/config.js") || path.ends_with("/summary.js");
     let scripts = files("load-tests", "js").into_iter().filter(|(path, _)| !is_shared(path));
     let mut parsed: BTreeSet<String> = scripts.flat_map(|(_, text)| names(&text, "('")).collect();
-    parsed.retain(|name| !["GET", "POST", "PASS"].contains(&name.as_str()));
+    parsed.retain(|name| !["GET", "POST", "PASS", "BASE_URL"].contains(&name.as_str()));
     assert_eq!(parsed, listed);
     let readme = read("load-tests/README.md");
     for name in listed {
@@ -190,7 +183,6 @@ async fn unexpected_lease_outcomes_are_reported() {
         ("watchdog", true, &["ttl_violations{lock:watchdog}"]),
     ] {
         let mut response = stub_response(&[(lock, true)]);
-        response["strategies"][0]["steps"] = json!(["acquire"]);
         response["ttl_violated"] = json!(has_ended);
         let stub = Stub::start(&response).await;
         let run = k6(&stub.url, "ttl-violation-test.js", &[&format!("LOCKS={lock}")]).await;
@@ -202,11 +194,7 @@ async fn unexpected_lease_outcomes_are_reported() {
 async fn renewed_leases_pass_without_a_ttl_violation() {
     let _cpu = reserve(Share::Core).await;
     let locks = ["watchdog", "redlock", "etcd", "zookeeper"];
-    let mut response = stub_response(&locks.map(|lock| (lock, true)));
-    for strategy in response["strategies"].as_array_mut().unwrap() {
-        strategy["steps"] = json!(["acquire"]);
-    }
-    let stub = Stub::start(&response).await;
+    let stub = Stub::start(&stub_response(&locks.map(|lock| (lock, true)))).await;
     let variables = [&format!("LOCKS={}", locks.join(",")), "EXTENSIONS=10", "VUS=2"];
     k6(&stub.url, "ttl-violation-test.js", &variables).await.assert_exit_code(0);
     for purchase in stub.purchases() {

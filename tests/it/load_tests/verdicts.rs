@@ -8,7 +8,7 @@ use crate::{
     load_tests::stub_servers::{Behaviour, Purchase, Stub},
     support::{
         cpu_budget::{Share, reserve},
-        k6::{Running, answer, k6, stub_response},
+        k6::{Running, answer, k6},
         locklab_server::Server,
         proxy::Proxy,
         repository::{files, read, yaml},
@@ -26,36 +26,6 @@ async fn an_iteration_that_throws_fails_the_run() {
     response["lost_updates"].take();
     let stub = Stub::start(&response).await;
     k6(&stub.url, "verdict.js", &["PRODUCT=sale"]).await.assert_crossed("exceptions");
-}
-
-/// The stub sells one unit whatever the load, as if no two purchases had met.
-#[tokio::test]
-#[ignore = "slow"]
-#[cfg(feature = "slow-tests")]
-async fn a_run_that_tested_nothing_says_so() {
-    let _cpu = reserve(Share::Core).await;
-    let mut response = stub_response(&[("none", true), ("safe", true)]);
-    response["strategies"][0]["expected"] = json!("oversells");
-    response["type"] = answer()["type"].take();
-    let stub = Stub::start(&response).await;
-    let run = k6(&stub.url, "oversell-test.js", &["LOCK=none", "VUS=2"]).await;
-    let never = "its purchases never overlapped";
-    run.assert_crossed_only(&["lost_updates"]).assert_verdict("INCONCLUSIVE").assert_output(never);
-    let load = ["DURATION=1s", "RATE=3", "VUS=30", "WAIT=4s", "P95_MS=60000", "P99_MS=60000"];
-    let passes = async |script, variables: &[&str], caveat| {
-        let run = k6(&stub.url, script, &[&load[..], &["PRODUCTS=1"], variables].concat()).await;
-        let run = run.assert_exit_code(0);
-        assert!(run.report["verdict"].as_str().unwrap().contains(caveat), "{}", run.text);
-    };
-    let others = async {
-        passes("high-load-test.js", &["LOCK=none"], never).await;
-        passes("strategy-comparison-test.js", &["LOCKS=none"], never).await;
-        passes("verdict.js", &["LOCK=none", "PRODUCT=sale"], never).await;
-        let crash = ["CRASHES=1", "TTL=1ms", "SLACK=45s"];
-        passes("crash-test.js", &crash, "no purchase was blocked").await;
-    };
-    let flat = ["SPIKE_RATE=3", "DURATION=4s", "VUS=50"];
-    tokio::join!(others, passes("spike-test.js", &flat, "there was no spike"));
 }
 
 /// `guarded` counts exceptions, and `allOf` adds the threshold on them.

@@ -218,13 +218,34 @@ async fn idempotency_keys_are_new_in_each_run() {
 #[cfg(feature = "slow-tests")]
 async fn exhaustive_replayed_responses_are_reported() {
     let _cpu = reserve(Share::Core).await;
-    let warned = "PASS: 2 of 2 sold, none oversold; warning: these may be stored responses";
+    let shop = Shop::start(Design { marks_replays: true, ..RACY }).await;
+    let variables = [COUNT, &[r#"HEADERS={"Idempotency-Key":"k-{vu}"}"#]].concat();
+    race(&shop, &variables, COUNTED_FAIL).await;
+    shop.restock();
     let replayed = "INCONCLUSIVE: 5 requests got a replayed response, and never competed";
-    let sales = tokio::join!(
-        twice(CORRECT, "k-{vu}", warned, warned),
-        twice(Design { marks_replays: true, ..RACY }, "k-{vu}", "FAIL: 3 oversold", replayed)
-    );
-    assert_eq!(sales, (0, 0));
+    race(&shop, &variables, replayed).await;
+}
+
+/// The shop sells exactly its stock, as a racy one would with these requests.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn requests_that_cannot_oversell_are_inconclusive() {
+    let _cpu = reserve(Share::Core).await;
+    let one_key = "INCONCLUSIVE: 5 requests had 1 distinct Idempotency-Key";
+    for (request, verdict) in [
+        (r#"HEADERS={"X-Idempotency-Key":"order-{run}"}"#, one_key),
+        (r#"BODY={"user":{vu},"idempotencyKey": "order-1"}"#, one_key),
+        ("URL={shop}/buy?idempotency_key=a&user={vu}", one_key),
+        (
+            r#"HEADERS={"Cookie":"id={vu}; PHPSESSID=a"}"#,
+            "INCONCLUSIVE: all requests had one session",
+        ),
+        (r#"HEADERS={"Cookie":"PHPSESSID={vu}"}"#, COUNTED_PASS),
+        (r#"BODY={"idempotency_key":"k-{vu}"}"#, COUNTED_PASS),
+    ] {
+        race(&*Shop::start(CORRECT).await, &[COUNT, &[request]].concat(), verdict).await;
+    }
 }
 
 #[tokio::test]
@@ -292,6 +313,7 @@ async fn an_aborted_run_names_the_cause_and_buys_nothing() {
         (&["COUNT_URL={shop}/sales"], "set COUNT_FIELD"),
         (&["COUNT_URL={shop}/sales", "COUNT_FIELD=orders"], "no whole number or array at"),
         (&[r#"HEADERS={"Idempotency-Key":"{run}"}"#], "requests share an Idempotency-Key"),
+        (&[r#"HEADERS={"Idempotency-Key":"{vu}"}"#], "add {run} to the key, or set COUNT_URL"),
         (&["METHOD=GET", "K6_NO_CONNECTION_REUSE=false"], "may silently resend"),
     ] {
         let run = run(&shop, variables).await.assert_exit_code(ABORTED).assert_verdict("ABORTED: ");
@@ -321,21 +343,10 @@ async fn bad_input_is_rejected() {
         ("BODY=user={uv}", "unknown placeholder {uv}"),
         ("SOLD_STATUS=ok", "SOLD_STATUS must be HTTP statuses"),
         ("SOLD_BODY=(", "SOLD_BODY must be a regular expression"),
-        ("USERS_FILE={folder}/missing.csv", "USERS_FILE must be a readable CSV file"),
+        ("USERS_FILE=users.csv", "USERS_FILE is not used"),
     ] {
         rejects(&[variable], message).await;
     }
-    let file = tempfile::NamedTempFile::new().unwrap();
-    let users = format!("USERS_FILE={}", file.path().display());
-    for (csv, body, message) in [
-        ("id=secret\nid=b\n", "BODY={id}", "must have a header"),
-        ("id\n\nsecret,b\n", "BODY={id}", "line 3: expected 1 cells, found 2"),
-        ("id\n\"secret\n", "BODY={id}", "line 2: a quoted cell is not closed"),
-        ("id\nsecret\nb\n", "BODY={id}", "has 2 users, but the race needs 5"),
-        ("id\nsecret\n", "BODY={vu}", "USERS_FILE is not used"),
-    ] {
-        fs::write(file.path(), csv).unwrap();
-        rejects(&[&users, body], message).await;
-    }
+    rejects(&["USERS_FILE={folder}/missing.csv", "BODY={id}"], "must be a readable CSV file").await;
     assert!(shop.purchases().is_empty());
 }

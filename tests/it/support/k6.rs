@@ -176,7 +176,6 @@ impl Running {
 /// The response of a healthy server.
 pub fn answer() -> Value {
     let mut response = stub_response(&[("safe", true)]);
-    response["strategies"][0]["steps"] = json!(["acquire"]);
     response["strategies"][0]["sells_carts"] = json!(true);
     // So that `crash-test.js` believes that its purchase has crashed.
     response["type"] = json!("urn:locklab:problem:crashed");
@@ -205,11 +204,15 @@ pub fn interrupt(run: &Running) {
 pub fn stub_response(strategies: &[(&str, bool)]) -> Value {
     let strategy = |&(name, available): &(&str, bool)| {
         let reason = "<no> node";
-        json!({"name": name, "expected": "exact", "available": available, "reason": reason})
+        json!({
+            "name": name, "expected": "exact", "available": available, "reason": reason,
+            "steps": ["acquire"],
+        })
     };
     let strategies: Vec<Value> = strategies.iter().map(strategy).collect();
     json!({
         "strategies": strategies, "outcome": "sold", "retries": 0, "wait_ms": 0, "ok": true,
         "ttl_violated": false, "initial": 1, "sold": 1, "oversold": 0, "lost_updates": 0,
+        "contended": true,
     })
 }
