@@ -135,8 +135,9 @@ export function setup() {
   for (const name of NAMES) {
     request('POST', `/reset?product=${run}-${name}&stock=${PHASES[name].stock}&lock=safe&keep=1d`);
   }
-  // With --latency, the summary states it.
-  const redis = request('GET', '/latency').json().backends.find(({ name }) => name === 'redis');
+  // With --latency, the summary states it. A proxy may hide this route.
+  const relays = http.get(`${BASE_URL}/latency`, { ...RESPONSES, responseCallback: null });
+  const redis = relays.status === 200 && (relays.json().backends || []).find(({ name }) => name === 'redis');
   if (redis) addedLatency.add(redis.latency_ms);
   console.log(`Open ${LINK_URL}/live, or the overview in Grafana.`);
   return { run };
