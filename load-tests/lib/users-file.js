@@ -1,15 +1,18 @@
 // Reads USERS_FILE, a CSV file as spreadsheets save it. Errors never quote a cell, which may be a secret.
 
 const MIB = 2 ** 20;
-const BYTES_MAX = 32 * MIB;
+const BYTES_MAX = 16 * MIB;
 /** In characters, with the line breaks of its cells. */
 const ROW_LENGTH_MAX = 65536;
+const ROW_LINES_MAX = 100;
 const COLUMNS_MAX = 1000;
 /** A title, a comment or Excel's `sep=;` may come before the header. */
 const HEADER_LINES_MAX = 20;
 /** So many empty rows in a row end the table. A sheet may have a million of them. */
 const EMPTY_ROWS_MAX = 1000;
 const DELIMITERS = [',', ';', '\t', '|'];
+
+const BLANK = /^[-\s]*$/;
 
 const SAVE_AS_UTF8 = 'Save it as CSV in UTF-8';
 
@@ -40,8 +43,9 @@ function readText(file) {
   if (bytes.byteLength > BYTES_MAX) {
     throw new Error(`USERS_FILE is over the limit of ${BYTES_MAX / MIB} MiB. A race needs only one row per VU`);
   }
-  // UTF-16 and workbooks have zero bytes.
-  if (new Uint8Array(bytes.slice(0, 1024)).includes(0)) throw new Error(`USERS_FILE is not UTF-8 text. ${SAVE_AS_UTF8}`);
+  if (new Uint8Array(bytes.slice(0, 1024)).includes(0)) {
+    throw new Error(`USERS_FILE has zero bytes, as UTF-16 or a workbook does. ${SAVE_AS_UTF8}`);
+  }
   return open(path);
 }
 
@@ -86,38 +90,53 @@ class Lines {
 }
 
 /**
+ * @param {string} row
+ * @param {number} start Within a quoted cell.
+ * @returns {number} The index of the first quote that is not doubled, or -1.
+ */
+function closingQuote(row, start) {
+  let at = row.indexOf('"', start);
+  while (at !== -1 && row[at + 1] === '"') at = row.indexOf('"', at + 2);
+  return at;
+}
+
+/**
  * RFC 4180. Blanks around a cell are dropped, unless they are within its quotes.
  * @param {string} first The first line of a row.
  * @param {string} delimiter
  * @param {() => string | undefined} nextLine For a line break in a quoted cell.
  * @returns {?string[]} Null if a quoted cell is not closed, or has text after its closing quote.
  */
-function cellsOf(first, delimiter, nextLine = () => undefined) {
+function cellsOf(first, delimiter, nextLine) {
   const cells = [];
-  let quoted = '';
-  let quotes = 0;
-  let length = 0;
-  for (let line = first; line !== undefined && length + line.length <= ROW_LENGTH_MAX; line = nextLine()) {
-    length += line.length + 1;
-    let separator = '\n';
-    for (const part of line.split(delimiter)) {
-      if (quotes === 0 && !part.trimStart().startsWith('"')) {
-        cells.push(part.trim());
-      } else {
-        quoted += quotes === 0 ? part : separator + part;
-        quotes += part.split('"').length - 1;
-      }
-      if (quotes > 0 && quotes % 2 === 0) {
-        if (!quoted.trimEnd().endsWith('"')) return null;
-        cells.push(quoted.trim().slice(1, -1).replaceAll('""', '"'));
-        [quoted, quotes] = ['', 0];
-      }
-      if (cells.length > COLUMNS_MAX) return cells;
-      separator = delimiter;
+  let row = first;
+  let lines = 1;
+  const endFrom = (start) => {
+    const found = row.indexOf(delimiter, start);
+    return found === -1 ? row.length : found;
+  };
+  for (let at = 0; at <= row.length && cells.length <= COLUMNS_MAX;) {
+    const plain = row.slice(at, endFrom(at));
+    if (!plain.trimStart().startsWith('"')) {
+      cells.push(plain.trim());
+      at += plain.length + 1;
+      continue;
     }
-    if (quotes === 0) return cells;
+    const start = row.indexOf('"', at) + 1;
+    let end = closingQuote(row, start);
+    while (end === -1) {
+      const line = nextLine();
+      lines += 1;
+      if (line === undefined || lines > ROW_LINES_MAX || row.length + line.length >= ROW_LENGTH_MAX) return null;
+      const searched = row.length;
+      row += `\n${line}`;
+      end = closingQuote(row, searched);
+    }
+    at = endFrom(end) + 1;
+    if (row.slice(end + 1, at - 1).trim()) return null;
+    cells.push(row.slice(start, end).replaceAll('""', '"'));
   }
-  return null;
+  return cells;
 }
 
 /**
@@ -138,7 +157,7 @@ function findHeader(text, names) {
   const lines = new Lines(text);
   const keys = names.map(keyOf);
   let best = { found: 0 };
-  while (lines.number < HEADER_LINES_MAX && best.found < keys.length) {
+  while (lines.number < HEADER_LINES_MAX && lines.at <= ROW_LENGTH_MAX && best.found < keys.length) {
     const start = lines.copy();
     const line = lines.next();
     if (line === undefined) break;
@@ -169,6 +188,14 @@ function columnOf(headings, name) {
 }
 
 /**
+ * @param {string[]} cells
+ * @returns {boolean} Whether the row is a sheet's total: a label, and only numbers or gaps after it.
+ */
+function isTotal([label, ...others]) {
+  return /^(grand |sub)?total:?$/i.test(label) && others.length > 0 && others.every((cell) => /^[-\d\s.,]*$/.test(cell));
+}
+
+/**
  * @param {string} file
  * @param {{required: string[], optional: string[]}} names The placeholders that must be columns, and those that may be.
  * @param {number} count The most users to read.
@@ -191,12 +218,13 @@ export function readUsers(file, { required, optional }, count) {
     const line = lines.number;
     const cells = cellsOf(first, delimiter, () => lines.next());
     if (!cells) {
-      throw errorAt(line, `a quoted cell is not closed at its end, within the limit of ${ROW_LENGTH_MAX} characters for a row`);
+      throw errorAt(line, 'a quoted cell is not closed at its end, ' +
+        `or its row is over the limit of ${ROW_LINES_MAX} lines or ${ROW_LENGTH_MAX} characters`);
     }
     if (cells.length > COLUMNS_MAX) throw errorAt(line, `the row is over the limit of ${COLUMNS_MAX} columns`);
     const values = columns.map((column) => cells[column]);
     // Files that were joined repeat their header.
-    const isUser = values.some(Boolean) && values.some((value, i) => value !== headings[columns[i]]);
+    const isUser = values.some((value, i) => !BLANK.test(value ?? '') && value !== headings[columns[i]]) && !isTotal(cells);
     emptyRows = isUser ? 0 : emptyRows + 1;
     if (cells.slice(headings.length).some(Boolean) || (values.includes(undefined) && cells.some(Boolean))) {
       throw errorAt(line, `expected ${headings.length} cells, found ${cells.length}. Quote each cell that has the delimiter`);

@@ -116,7 +116,14 @@ fn describes(settings: &Value, purchase: &Value) -> bool {
 async fn every_script_states_what_the_server_received() {
     let _cpu = reserve(Share::Core).await;
     let load = ["DURATION=1s", "RATE=3", "SPIKE_RATE=4", "MAX_RATE=20", "PRODUCTS=1", "VUS=3"];
-    let others = ["PAIRS=1", "CRASHES=1", "LOCKS=safe", "POLICIES=none,fifo", "ARRIVALS=even"];
+    let others = [
+        "PAIRS=1",
+        "CRASHES=1",
+        "LOCKS=safe",
+        "POLICIES=none,fifo",
+        "RETRY=jitter",
+        "ARRIVALS=even",
+    ];
     let parameters = ["TTL=1300ms", "DELAY=3s", "WAIT=700ms", "BASE=7ms", "CAP=70ms"];
     let variables = [&load[..], &others, &parameters].concat();
     let scripts = files("load-tests", "js").into_iter().filter(|(_, text)| text.contains("./lib/"));

@@ -33,6 +33,7 @@ async fn spreadsheet_exports_give_their_users() {
         (b"sep=\t\rCity\tUser Name\t\rBonn\tann\t\r\tbob", ["ann", "bob"]),
         (b"Test users,\n,\nuser_name,id\n,\nann,1\nuser_name,id\nbob\n", ["ann", "bob"]),
         (b"\"Post\ncode\",user_name\n\"1\n\n\"\"2\"\"\",ann\n3,\"b\r\nb\"\n", ["ann", "b\nb"]),
+        (b"user_name,id\n-,\nann,1\nSubtotal,1\ntotal,a2\n", ["ann", "total"]),
         (b"user_name\na=1; b=2\n5\" nail\n", ["a=1; b=2", "5\" nail"]),
         // What no request uses may be in any encoding, and is not read beyond the last user.
         (b"user_name,city\nann,K\xf6ln\nZo\xc3\xab,Graz\n\"open,,,\n", ["ann", "Zoë"]),
@@ -58,9 +59,9 @@ async fn an_unreadable_file_is_refused_with_its_cause() {
         (b"User Name,user-name\na,b\n", "2 columns for {user_name}"),
         (b"user_name\nann\nsecret\xe9\n", "line 3: the text is not UTF-8"),
         (&utf16, "Save it as CSV in UTF-8"),
-        (repeated("user_name\n", "a\n", 16 << 20).as_bytes(), "limit of 32 MiB"),
+        (repeated("user_name\n", "a\n", 8 << 20).as_bytes(), "limit of 16 MiB"),
         (repeated("user_name\n", "a", 65_537).as_bytes(), "limit of 65536 characters"),
-        (repeated("user_name\n\"", "aaaaaaa\n", 9000).as_bytes(), "limit of 65536 characters"),
+        (repeated("user_name\n\"", "a\n", 100).as_bytes(), "limit of 100 lines"),
         (repeated("user_name", ",", 1000).as_bytes(), "limit of 1000 columns"),
     ] {
         let (run, sent) = race(content, &[]).await;
