@@ -127,7 +127,7 @@ groups:
           dashboard: http://127.0.0.1:3000/d/locklab-overview?var-lock={{ $labels.lock }}
 
       # A stuck lock looks like contention until it has left the one-minute range, but needs another fix.
-      # To reproduce: k6 run -e PRODUCTS=1 -e DELAY=200ms -e RATE=100 -e VUS=50 load-tests/high-load-test.js
+      # To reproduce: k6 run -e PRODUCTS=1 -e DELAY=200ms -e RATE=100 -e MIN_SOLD=0% load-tests/high-load-test.js
       - alert: HighContention
         expr: |
           job_lock:locklab_lock_contended_purchases_per_purchases:ratio_rate1m > 0.9
