@@ -147,7 +147,7 @@ fn invalid_flags_name_what_is_valid() {
         (&["check", "--budget", "1", "--", "true"], "a whole number from 2 to"),
         (&["check", "--only", "races", "--", "true"], "late-release"),
         (&["check", "--require", "race", "--", "true"], "lost-reply, slow"),
-        (&["check", "--ttl", "2", "--", "true"], "from 500 ms to 60 s, such as 5s"),
+        (&["check", "--ttl", "2ms", "--", "true"], "from 500 ms to 60 s, such as 5s"),
         (&["check", "--jobs", "0", "--", "true"], "a whole number from 1 to 64"),
     ] {
         let error = usage_error(flags);

@@ -37,17 +37,17 @@ fn help_lists_the_main_commands_first_and_no_plumbing() {
     }
 }
 
-/// A number without a unit means ms in `--work`, and µs in `--delay`.
+/// A number without a unit means µs in `--delay`.
 #[test]
 fn each_name_of_a_flag_sets_it() {
     for (arguments, conditions) in [
-        (["--concurrency=2", "--work=7"], "2 buyers compete for 1 unit. The work takes 7ms"),
+        (["--concurrency=2", "--work=7ms"], "2 buyers compete for 1 unit. The work takes 7ms"),
         (["--buyers=3", "--delay=7"], "3 buyers compete for 1 unit. The work takes 7µs"),
     ] {
         let output = run(&[&["oversell", "--lock=atomic", "--json"], &arguments[..]].concat());
         assert!(text(&output.stdout).contains(conditions), "{output:?}");
     }
-    assert!(usage_error(&["retry", "--work=1", "--delay=1"]).contains("cannot be used with"));
+    assert!(usage_error(&["retry", "--work=1ms", "--delay=1ms"]).contains("cannot be used with"));
     for name in subcommands().iter().filter(|name| *name != "advise") {
         let help = text(&run(&[name, "--help"]).stdout);
         let is_former = |flag: &String| ["buyers", "delay", "for"].contains(&flag.as_str());

@@ -102,7 +102,9 @@ pub async fn run(page: Option<&str>) -> ExitCode {
 
 async fn measure(page: Option<&str>) -> Result<u8, Cause> {
     let setting = settings::text("FOR");
-    let all = duration::parse_flag(setting.as_deref().unwrap_or("600s"))?;
+    let all = setting.as_deref().unwrap_or("600s");
+    let all = duration::parse_with_unit(all, "such as 600s", |_| true)
+        .map_err(|error| format!("FOR: {error}"))?;
     if all < DURATION_MIN {
         return Err(format!("FOR must be at least {}s", DURATION_MIN.as_secs()).into());
     }

@@ -11,9 +11,8 @@ use tokio::time::Duration;
 
 use super::{
     output::OutputArgs,
-    parsers::{random, seed, ttl},
+    parsers::{any_duration, random, seed, ttl},
 };
-use locklab_locks::duration;
 use locklab_shop::{number, strategy::server::Backend};
 
 /// The largest number of concurrent requests in a case.
@@ -27,14 +26,14 @@ const WORKLOAD: &str = "Workload";
 #[derive(Debug, Clone, Args)]
 #[command(args = AdviseOptions::flags())]
 pub struct AdviseArgs {
-    /// How long does the work take? For a payment, also pass `--between payment` (default unit: ms)
+    /// How long does the work take? For a payment, also pass `--between payment`
     /// [default: 300ms, or 5ms for your own logic]
-    #[arg(long, value_parser = duration::parse_flag, help_heading = WORKLOAD, display_order = 0)]
+    #[arg(long, value_parser = any_duration, help_heading = WORKLOAD, display_order = 0)]
     pub work: Option<Duration>,
 
-    /// How long does a run take in the worst case? Include process pauses (default unit: ms)
+    /// How long does a run take in the worst case? Include process pauses
     /// [default: 10 times --work]
-    #[arg(long, value_parser = duration::parse_flag, help_heading = WORKLOAD, display_order = 1)]
+    #[arg(long, value_parser = any_duration, help_heading = WORKLOAD, display_order = 1)]
     pub worst: Option<Duration>,
 
     /// The former spelling of `--concurrency`
@@ -65,7 +64,7 @@ pub struct AdviseArgs {
     #[arg(long, value_enum, value_delimiter = ',', hide = true)]
     pub have: Option<Vec<Runs>>,
 
-    /// Lock TTL (default unit: ms). Run `locklab choose-ttl` to get a recommended TTL
+    /// Lock TTL. Run `locklab choose-ttl` to get a recommended TTL
     #[arg(long, default_value = "5s", value_parser = ttl, help_heading = WORKLOAD,
           display_order = 4)]
     pub ttl: Duration,

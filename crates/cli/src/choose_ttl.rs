@@ -12,8 +12,9 @@ use super::{
     compare,
     lock_flag::StrategyFilter,
     output::OutputArgs,
-    parsers::{expected_duration, positive_duration, random, seed},
+    parsers::{random, seed},
 };
+use locklab_locks::duration::parse_with_unit;
 use locklab_shop::{number, strategy::StrategyId};
 
 const NAME: &str = "choose-ttl";
@@ -49,12 +50,12 @@ pub struct ChooseTtlArgs {
           value_parser = number::between::<u32>(20, 1_000_000))]
     pub samples: u32,
 
-    /// Median duration of the simulated work in a purchase (default unit: ms). The maximum value is
+    /// Median duration of the simulated work in a purchase. The maximum value is
     /// 2s
     #[arg(long, default_value = "10ms", value_name = "WORK", value_parser = work)]
     pub work_p50: Duration,
 
-    /// 99th percentile duration of the simulated work in a purchase (default unit: ms). The maximum
+    /// 99th percentile duration of the simulated work in a purchase. The maximum
     /// value is 2s. The slowest simulated work takes at most ten times --work-p99
     #[arg(long, default_value = "60ms", value_name = "WORK", value_parser = work)]
     pub work_p99: Duration,
@@ -136,8 +137,8 @@ impl HoldsFormat {
 }
 
 fn work(text: &str) -> Result<Duration, String> {
-    let work = positive_duration(text).ok().filter(|work| *work <= WORK_MAX);
-    work.ok_or_else(|| expected_duration("above 0 and of at most 2s, such as 50ms"))
+    let valid = "above 0 and of at most 2s, such as 50ms";
+    parse_with_unit(text, valid, |work| !work.is_zero() && work <= WORK_MAX)
 }
 
 fn risk(text: &str) -> Result<f64, &'static str> {

@@ -8,11 +8,9 @@ use tokio::time::Duration;
 use super::{
     lock_flag::StrategyFilter,
     output::OutputArgs,
-    parsers::{
-        expected_duration, policy, positive_duration, processes, random, seed, ttl, work_in_micros,
-    },
+    parsers::{policy, positive_duration, processes, random, seed, ttl, work},
 };
-use locklab_locks::wait::RetryPolicy;
+use locklab_locks::{duration::parse_with_unit, wait::RetryPolicy};
 use locklab_shop::{number, strategy::StrategyId};
 
 pub(super) const NAME: &str = "compare";
@@ -54,24 +52,24 @@ pub struct CompareArgs {
     #[arg(long, default_value_t = 8, value_parser = number::between::<u32>(1, BUYERS_MAX))]
     pub concurrency: u32,
 
-    /// Duration of each run (default unit: ms). A run measures one strategy with one retry policy.
+    /// Duration of each run. A run measures one strategy with one retry policy.
     /// With --rate or a list, the default is long enough for a p99
     #[arg(long, default_value = "500ms", value_parser = measured)]
     pub duration: Duration,
 
-    /// How long each purchase waits between reading and writing the stock (default unit: µs)
-    #[arg(long, default_value = "1ms", value_parser = work_in_micros)]
+    /// How long each purchase waits between reading and writing the stock
+    #[arg(long, default_value = "1ms", value_parser = work)]
     pub delay: Duration,
 
-    /// Lock TTL (default unit: ms)
+    /// Lock TTL
     #[arg(long, default_value = "2s", value_parser = ttl)]
     pub ttl: Duration,
 
-    /// Initial backoff between attempts to acquire the lock (default unit: ms)
+    /// Initial backoff between attempts to acquire the lock
     #[arg(long, default_value = "5ms", value_parser = positive_duration)]
     pub base: Duration,
 
-    /// Maximum backoff between retries (default unit: ms). The default is at least --base
+    /// Maximum backoff between retries. The default is at least --base
     #[arg(long, default_value = "100ms", value_parser = positive_duration)]
     pub cap: Duration,
 
@@ -144,7 +142,7 @@ impl CompareOptions {
             .default_value("1")
             .help("Number of products. Each purchase picks one at random");
         let wait = flag("wait").value_name("WAIT").value_parser(wait).help(
-            "How long a client may wait for the lock in total (default unit: ms). By default, this \
+            "How long a client may wait for the lock in total. By default, this \
              is --duration plus --ttl. With --rate, it is --duration, but from 2s to 10s",
         );
         let max_retries = flag("max-retries")
@@ -222,18 +220,13 @@ fn rate(text: &str) -> Result<f64, String> {
 }
 
 fn wait(text: &str) -> Result<Duration, String> {
-    let wait = positive_duration(text).ok().filter(|wait| *wait <= WAIT_MAX);
-    wait.ok_or_else(|| {
-        expected_duration(&format!("above 0 and of at most {WAIT_MAX:?}, such as 10s"))
-    })
+    let valid = format!("above 0 and of at most {WAIT_MAX:?}, such as 10s");
+    parse_with_unit(text, &valid, |wait| !wait.is_zero() && wait <= WAIT_MAX)
 }
 
 fn measured(text: &str) -> Result<Duration, String> {
-    let duration = positive_duration(text)?;
-    let valid = || {
-        let (min, max) = DURATION_RANGE.into_inner();
-        let closed = CompareOptions::CLOSED_DURATION_MAX;
-        format!("expected a duration from {min:?} to {closed:?}, or to {max:?} with --rate")
-    };
-    DURATION_RANGE.contains(&duration).then_some(duration).ok_or_else(valid)
+    let (min, max) = DURATION_RANGE.into_inner();
+    let closed = CompareOptions::CLOSED_DURATION_MAX;
+    let valid = format!("from {min:?} to {closed:?}, or to {max:?} with --rate");
+    parse_with_unit(text, &valid, |it| DURATION_RANGE.contains(&it))
 }

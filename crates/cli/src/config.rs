@@ -13,15 +13,15 @@ use super::{
     embed::Embed,
     latency::LatencyFlag,
     parsers::{
-        FOREVER, address, format_keep, host, keep, micros, name, positive_duration, ratio,
-        units_from_0,
+        FOREVER, address, any_duration, format_keep, host, keep, micros, name, positive_duration,
+        ratio, units_from_0,
     },
     redis::RedisArgs,
     secret::Secret,
     sql_connection::DatabaseArgs,
     tls::TlsArgs,
 };
-use locklab_locks::{clients::redis::Prefix, duration, name::Name};
+use locklab_locks::{clients::redis::Prefix, name::Name};
 use locklab_shop::{number, strategy::server::Backend, strategy_key::StrategyKey};
 
 /// The heading, in the help, of flags about the servers that Locklab uses.
@@ -76,17 +76,17 @@ pub struct Config {
     #[arg(long, env = "REDLOCK_URLS", hide_env_values = true, value_delimiter = ',')]
     pub redlock_urls: Vec<Secret>,
 
-    /// Connection and response timeout for each Redlock node (default unit: ms)
+    /// Connection and response timeout for each Redlock node
     #[arg(long, env = "LOCKLAB_REDLOCK_TIMEOUT", default_value = "50ms", hide_short_help = true,
           value_parser = positive_duration)]
     pub redlock_timeout: Duration,
 
-    /// How long a Redlock node refuses to grant locks after it loses its data (default unit: ms).
+    /// How long a Redlock node refuses to grant locks after it loses its data.
     /// The TTL of a Redlock lock cannot be longer than this delay. A value of 0 means no delay and
     /// no limit on the TTL. Without a delay, a restarted node can grant a lock that another client
     /// still holds
     #[arg(long, env = "LOCKLAB_REDLOCK_RESTART_DELAY", default_value = "60s",
-          hide_short_help = true, value_parser = duration::parse_flag)]
+          hide_short_help = true, value_parser = any_duration)]
     pub redlock_restart_delay: Duration,
 
     /// Cancelled when a scenario must end early. The scenario then shows what it has found so far.
@@ -127,7 +127,7 @@ pub struct Config {
     #[doc(hidden)]
     pub etcd_user_file: Option<String>,
 
-    /// Connection and response timeout for etcd (default unit: ms). The timeout must be long enough
+    /// Connection and response timeout for etcd. The timeout must be long enough
     /// for a leader election followed by one replicated disk write
     #[arg(long, env = "LOCKLAB_ETCD_TIMEOUT", default_value = "5s", hide_short_help = true,
           value_parser = positive_duration)]
@@ -141,14 +141,14 @@ pub struct Config {
     #[allow(rustdoc::broken_intra_doc_links, reason = "this is the text of --help")]
     pub zookeeper_hosts: Option<Secret>,
 
-    /// Connection and response timeout for ZooKeeper (default unit: ms). The timeout must be long
+    /// Connection and response timeout for ZooKeeper. The timeout must be long
     /// enough for ZooKeeper to replicate a write and save it to disk. A connection times out after
     /// three fifths of --zookeeper-session-timeout at the latest
     #[arg(long, env = "LOCKLAB_ZOOKEEPER_TIMEOUT", default_value = "2s", hide_short_help = true,
           value_parser = positive_duration)]
     pub zookeeper_timeout: Duration,
 
-    /// Session timeout to request from ZooKeeper (default unit: ms). If a Locklab instance crashes,
+    /// Session timeout to request from ZooKeeper. If a Locklab instance crashes,
     /// ZooKeeper releases its locks after this timeout. ZooKeeper may choose a shorter or longer
     /// timeout than you request. A lock's TTL can be at most two thirds of the timeout that
     /// ZooKeeper chooses
@@ -201,7 +201,7 @@ pub struct Config {
     #[arg(skip)]
     has_scenario_servers: bool,
 
-    /// Connection and response timeout for Redis (default unit: ms)
+    /// Connection and response timeout for Redis
     #[arg(long, env = "LOCKLAB_COMMAND_TIMEOUT", default_value = "500ms", hide_short_help = true,
           value_parser = positive_duration)]
     pub command_timeout: Duration,
@@ -224,7 +224,7 @@ pub struct Config {
           value_parser = number::between::<u32>(0, 100_000))]
     pub history: u32,
 
-    /// How long an unused product stays in Redis (default unit: ms). To give one product a
+    /// How long an unused product stays in Redis. To give one product a
     /// different lifetime, use /reset?keep=DURATION. Products in PostgreSQL and MySQL never expire.
     /// Idempotency keys normally expire after one hour. A --keep value below one hour also applies
     /// to idempotency keys, in every data store
@@ -239,16 +239,16 @@ pub struct Config {
           value_parser = number::between::<u32>(1, 100_000))]
     pub queue_max: u32,
 
-    /// How long Locklab keeps serving requests after a shutdown signal (default unit: ms). During
+    /// How long Locklab keeps serving requests after a shutdown signal. During
     /// this delay, Locklab answers /readyz with 503 so that load balancers stop sending requests
     #[arg(long, env = "LOCKLAB_DRAIN_DELAY", default_value = "0s", help_heading = HTTP_SERVER_HEADING,
-          value_parser = duration::parse_flag)]
+          value_parser = any_duration)]
     pub drain_delay: Duration,
 
-    /// How long Locklab waits for in-flight purchases during shutdown (default unit: ms). This
+    /// How long Locklab waits for in-flight purchases during shutdown. This
     /// timeout starts when --drain-delay ends
     #[arg(long, env = "LOCKLAB_DRAIN_TIMEOUT", default_value = "10s", help_heading = HTTP_SERVER_HEADING,
-          value_parser = duration::parse_flag)]
+          value_parser = any_duration)]
     pub drain_timeout: Duration,
 
     /// Host names to accept in the Host header, separated by commas. Locklab always accepts
@@ -275,9 +275,9 @@ pub struct Config {
     #[arg(long, env = "LOCKLAB_LOG_FORMAT", default_value = "human", help_heading = LOGS)]
     pub log_format: LogFormat,
 
-    /// Threshold for logging a purchase as slow (default unit: ms)
+    /// Threshold for logging a purchase as slow
     #[arg(long, env = "LOCKLAB_LOG_SLOW", default_value = "1s", help_heading = LOGS,
-          value_parser = duration::parse_flag)]
+          value_parser = any_duration)]
     pub log_slow: Duration,
 
     /// URL of an OpenTelemetry collector, such as http://host:4318. Locklab exports traces to this

@@ -5,7 +5,7 @@ use tokio::time::Duration;
 
 use super::{
     compare::CompareArgs,
-    parsers::work,
+    parsers::{predecessor, work},
     race::{OversellArgs, RetryArgs},
     scenarios::Scenario,
 };
@@ -18,7 +18,7 @@ pub(super) fn augment(subcommand: Command) -> Command {
     let has = |long: &str| subcommand.get_arguments().any(|flag| flag.get_long() == Some(long));
     let aliases: Vec<_> = ALIASES.into_iter().filter(|(_, alias)| !has(alias)).collect();
     let delay = subcommand.get_arguments().find(|flag| flag.get_id() == "delay");
-    let work = delay.map(work_flag);
+    let work = delay.map(|delay| work_flag(subcommand.get_name(), delay));
     let subcommand = subcommand.mut_args(|flag| {
         match aliases.iter().find(|(name, _)| flag.get_long() == Some(name)) {
             Some((_, alias)) => flag.alias(*alias),
@@ -29,12 +29,13 @@ pub(super) fn augment(subcommand: Command) -> Command {
     subcommand.args(work)
 }
 
-/// `--work` is no alias of `--delay`, because a number without a unit means ms in every `--work`.
-fn work_flag(delay: &Arg) -> Arg {
-    let help = "How long each purchase works between reading and writing the stock (default unit: \
-        ms). This is `delay` in the HTTP API, where the default unit is µs";
+/// `--work` is no alias of `--delay`, because they read a number without a unit differently.
+fn work_flag(command: &str, delay: &Arg) -> Arg {
+    let help = "How long each purchase works between reading and writing the stock. This is \
+        `delay` in the HTTP API";
+    let parser = if predecessor::COMMANDS.contains(&command) { predecessor::work } else { work };
     let flag = delay.clone().id("work").long("work").value_name("WORK");
-    flag.value_parser(work).conflicts_with("delay").help(help)
+    flag.value_parser(parser).conflicts_with("delay").help(help)
 }
 
 /// Stores the value of `--work` in the field of `--delay`.

@@ -5,8 +5,8 @@ use std::{fmt, str::FromStr};
 use strum::VariantArray;
 use tokio::time::Duration;
 
-use super::parsers::{expected_duration, micros};
-use locklab_locks::duration::{self, BareUnit};
+use super::parsers::micros;
+use locklab_locks::duration::{self, DURATION_UNITS};
 use locklab_shop::strategy::server::Backend;
 
 /// The highest latency, in seconds.
@@ -100,12 +100,12 @@ fn parse_backend(name: &str) -> Result<Backend, String> {
 }
 
 fn parse_latency(text: &str) -> Result<Duration, String> {
-    let latency = duration::parse(text.strip_prefix('+').unwrap_or(text), BareUnit::Millis);
+    let latency = duration::parse_flag(text.strip_prefix('+').unwrap_or(text)).ok();
     latency.filter(|it| *it <= Duration::from_secs(LATENCY_MAX_SECS)).ok_or_else(|| {
-        expected_duration(&format!(
-            "from 0 to {LATENCY_MAX_SECS}s, such as 2ms, or one for each backend, such as \
-             redis=2ms,postgres=500us"
-        ))
+        format!(
+            "expected a duration from 0 to {LATENCY_MAX_SECS}s, such as 2ms, or one for each \
+             backend, such as redis=2ms,postgres=500us. {DURATION_UNITS}"
+        )
     })
 }
 

@@ -8,8 +8,9 @@ use tokio::time::Duration;
 
 use super::{
     output::OutputArgs,
-    parsers::{expected_duration, positive_duration, work},
+    parsers::{positive_duration, work},
 };
+use locklab_locks::duration::parse_with_unit;
 use locklab_shop::{number, strategy::StrategyId};
 
 /// The locks with which a leader can be elected. Their leases are renewed. `watchdog` is the
@@ -33,11 +34,11 @@ pub struct LeaderArgs {
     #[arg(long, default_value_t = 1, value_parser = number::between::<u8>(1, 20))]
     pub rounds: u8,
 
-    /// TTL of the leader's lease, from 100ms to 30s (default unit: ms)
+    /// TTL of the leader's lease, from 100ms to 30s
     #[arg(long, default_value = "2s", value_parser = term)]
     pub ttl: Duration,
 
-    /// How long the leader works on each task (default unit: ms). The maximum value is 20s
+    /// How long the leader works on each task. The maximum value is 20s
     #[arg(long, default_value = "200ms", value_parser = task_duration)]
     pub work: Duration,
 
@@ -63,11 +64,10 @@ fn election_strategy() -> impl TypedValueParser<Value = StrategyId> {
 /// too slow.
 fn term(text: &str) -> Result<Duration, String> {
     let valid = Duration::from_millis(100)..=Duration::from_secs(30);
-    let term = positive_duration(text).ok().filter(|term| valid.contains(term));
-    term.ok_or_else(|| expected_duration("from 100ms to 30s, such as 2s"))
+    parse_with_unit(text, "from 100ms to 30s, such as 2s", |term| valid.contains(&term))
 }
 
 /// Parses the duration of one job.
 fn task_duration(text: &str) -> Result<Duration, String> {
-    positive_duration(text).and_then(|_| work(text))
+    work(text).and_then(|_| positive_duration(text))
 }

@@ -13,7 +13,7 @@ use locklab_shop::{number, strategy::StrategyId};
 /// Which faults `locklab nemesis` causes, and who buys meanwhile.
 #[derive(Debug, Clone, Args)]
 pub struct NemesisArgs {
-    /// How long to inject faults (default unit: ms). When this time is up, Locklab undoes the
+    /// How long to inject faults. When this time is up, Locklab undoes the
     /// current fault before it ends the run
     #[arg(long, value_name = "DURATION", default_value = "120s",
           value_parser = positive_duration)]

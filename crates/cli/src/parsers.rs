@@ -13,7 +13,7 @@ use strum::VariantArray;
 use tokio::time::Duration;
 
 use locklab_locks::{
-    duration::{self, BareUnit, DURATION_UNITS},
+    duration::{self, BareUnit, parse_with_unit},
     mistake::Mistake,
     wait::RetryPolicy,
 };
@@ -25,35 +25,33 @@ use locklab_shop::{
 /// The maximum work duration. Scenarios wait for the work with a timeout.
 const WORK_MAX: Duration = Duration::from_secs(20);
 
-/// The shortest and the longest TTL of a lease. The HTTP API has the same limits.
-const TTLS: RangeInclusive<Duration> = Duration::from_millis(1)..=Duration::from_secs(600);
+/// The longest TTL of a lease. The HTTP API has the same limit.
+const TTL_MAX: Duration = Duration::from_secs(600);
 
 /// The range of a product's idle expiry: a second to a year.
 const KEEP_RANGE: RangeInclusive<Duration> =
     Duration::from_secs(1)..=Duration::from_secs(31_536_000);
 
-/// The error for an invalid duration. `range` continues "a duration".
-pub(super) fn expected_duration(range: &str) -> String {
-    format!("expected a duration {range}. {DURATION_UNITS}")
+/// Parses a duration, which may be 0.
+pub(super) fn any_duration(text: &str) -> Result<Duration, String> {
+    parse_with_unit(text, "such as 1.5s", |_| true)
 }
 
-/// Parses a duration longer than 0. A bare number counts milliseconds.
+/// Parses a duration longer than 0.
 pub(super) fn positive_duration(text: &str) -> Result<Duration, String> {
-    let duration = duration::parse(text, BareUnit::Millis).filter(|it| !it.is_zero());
-    duration.ok_or_else(|| expected_duration("above 0, such as 2s"))
+    parse_with_unit(text, "above 0, such as 2s", |it| !it.is_zero())
 }
 
 /// The default idle expiry of a product.
 pub(super) const FOREVER: &str = "forever";
 
-/// Parses a product's idle expiry. A bare number counts milliseconds.
+/// Parses a product's idle expiry.
 pub(super) fn keep(text: &str) -> Result<Duration, String> {
     if text == FOREVER {
         return Ok(Duration::MAX);
     }
-    let format_keep = duration::parse(text, BareUnit::Millis).filter(|it| KEEP_RANGE.contains(it));
-    format_keep
-        .ok_or_else(|| expected_duration(&format!("from 1s to 365d, or the word '{FOREVER}'")))
+    let valid = format!("from 1s to 365d, or the word '{FOREVER}'");
+    parse_with_unit(text, &valid, |it| KEEP_RANGE.contains(&it))
 }
 
 /// Formats an idle expiry as a flag value.
@@ -138,29 +136,50 @@ pub(super) fn processes() -> impl TypedValueParser<Value = u32> {
     number::between::<u32>(1, 200)
 }
 
-/// Parses the TTL of a lease. Only whole milliseconds are valid, because Redis measures in these.
+/// Parses the TTL of a lease.
 pub(super) fn ttl(text: &str) -> Result<Duration, String> {
-    let is_valid = |ttl: &Duration| ttl.subsec_micros().is_multiple_of(1_000) && TTLS.contains(ttl);
-    duration::parse(text, BareUnit::Millis).filter(is_valid).ok_or_else(|| {
-        let max = TTLS.end().as_secs();
-        expected_duration(&format!("from 1ms to {max}s in whole milliseconds, such as 500ms"))
+    ttl_up_to(TTL_MAX, text)
+}
+
+/// Only whole milliseconds are valid, because Redis measures in these.
+pub(super) fn ttl_up_to(max: Duration, text: &str) -> Result<Duration, String> {
+    let valid = format!("from 1ms to {max:?} in whole milliseconds, such as 500ms");
+    parse_with_unit(text, &valid, |ttl| {
+        !ttl.is_zero() && ttl <= max && ttl.subsec_micros().is_multiple_of(1_000)
     })
 }
 
-/// Parses how long work takes. A bare number counts milliseconds.
+/// Parses how long work takes.
 pub(super) fn work(text: &str) -> Result<Duration, String> {
-    bounded(duration::parse(text, BareUnit::Millis))
+    parse_with_unit(text, &format!("of at most {WORK_MAX:?}, such as 5ms"), |it| it <= WORK_MAX)
 }
 
-/// Parses how long work takes. A bare number counts microseconds, as in `delay` over HTTP.
-pub(super) fn work_in_micros(text: &str) -> Result<Duration, String> {
-    bounded(duration::parse(text, BareUnit::Micros))
-}
+/// The flags of Locklab's predecessor, a lab in PHP, took no units. These parsers accept its
+/// command lines.
+pub(super) mod predecessor {
+    use super::{BareUnit, Duration, duration};
 
-fn bounded(work: Option<Duration>) -> Result<Duration, String> {
-    let max = WORK_MAX.as_secs();
-    work.filter(|work| *work <= WORK_MAX)
-        .ok_or_else(|| expected_duration(&format!("of at most {max}s, such as 5ms")))
+    /// The commands that it had.
+    pub const COMMANDS: [&str; 4] = ["oversell", "deadlock", "crash", "retry"];
+
+    pub fn ttl(text: &str) -> Result<Duration, String> {
+        super::ttl(&with_millis(text))
+    }
+
+    pub fn work(text: &str) -> Result<Duration, String> {
+        super::work(&with_millis(text))
+    }
+
+    /// A bare number counts microseconds, as in `delay` over HTTP.
+    pub fn delay(text: &str) -> Result<Duration, String> {
+        super::work(&if duration::lacks_unit(text) { format!("{text}us") } else { text.to_owned() })
+    }
+
+    /// From 1000 up, a bare number can only mean milliseconds: as seconds, it is out of range.
+    fn with_millis(text: &str) -> String {
+        let is_long = duration::parse(text, BareUnit::Millis) >= Some(Duration::from_secs(1));
+        if is_long && duration::lacks_unit(text) { format!("{text}ms") } else { text.to_owned() }
+    }
 }
 
 #[cfg(test)]

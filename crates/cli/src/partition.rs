@@ -3,11 +3,8 @@
 use clap::{Args, ValueEnum};
 use tokio::time::Duration;
 
-use super::{
-    output::OutputArgs,
-    parsers::{expected_duration, ttl},
-};
-use locklab_locks::duration;
+use super::{output::OutputArgs, parsers::ttl_up_to};
+use locklab_locks::duration::parse_with_unit;
 use locklab_shop::number;
 
 /// The maximum TTL and restart delay. Clients wait these out, with a one-minute timeout.
@@ -44,11 +41,11 @@ pub struct PartitionArgs {
     #[arg(long, default_value_t = 4, value_parser = number::between::<u32>(1, 64))]
     pub concurrency: u32,
 
-    /// Lock TTL, at most 30s (default unit: ms)
+    /// Lock TTL, at most 30s
     #[arg(long, default_value = "3s", value_parser = short_ttl)]
     pub ttl: Duration,
 
-    /// How long a Redlock node refuses to grant locks after it loses its data (default unit: ms).
+    /// How long a Redlock node refuses to grant locks after it loses its data.
     /// This delay must be at least as long as --ttl, and at most 30s. Use 0 for no delay
     #[arg(long, default_value = "3s", value_parser = short_delay)]
     pub restart_delay: Duration,
@@ -72,20 +69,12 @@ impl PartitionArgs {
 }
 
 fn short_ttl(text: &str) -> Result<Duration, String> {
-    let max = DURATION_MAX.as_secs();
-    short(ttl(text).ok()).ok_or_else(|| {
-        expected_duration(&format!("from 1ms to {max}s in whole milliseconds, such as 3s"))
-    })
+    ttl_up_to(DURATION_MAX, text)
 }
 
 fn short_delay(text: &str) -> Result<Duration, String> {
-    let max = DURATION_MAX.as_secs();
-    short(duration::parse_flag(text).ok())
-        .ok_or_else(|| expected_duration(&format!("of at most {max}s, such as 3s")))
-}
-
-fn short(time: Option<Duration>) -> Option<Duration> {
-    time.filter(|time| *time <= DURATION_MAX)
+    let valid = format!("of at most {DURATION_MAX:?}, such as 3s");
+    parse_with_unit(text, &valid, |delay| delay <= DURATION_MAX)
 }
 
 /// A part of the scenario.

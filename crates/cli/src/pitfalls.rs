@@ -24,7 +24,7 @@ pub struct PitfallsArgs {
           value_parser = StrategyFilter::RedisLock.parser())]
     pub lock: Vec<StrategyId>,
 
-    /// TTL of the first buyer's lock (default unit: ms)
+    /// TTL of the first buyer's lock
     #[arg(long, default_value = "500ms", value_parser = ttl)]
     pub ttl: Duration,
 

@@ -11,8 +11,8 @@ use super::{
     lock_flag::StrategyFilter,
     output::OutputArgs,
     parsers::{
-        each_once, mistake, policy, positive_duration, processes, random, seed, ttl, units, work,
-        work_in_micros,
+        each_once, mistake, policy, positive_duration, predecessor, processes, random, seed, ttl,
+        units, work,
     },
 };
 use locklab_locks::{mistake::Mistake, wait::RetryPolicy};
@@ -73,12 +73,12 @@ pub struct OversellArgs {
           value_parser = number::between::<u32>(1, BUYERS_MAX))]
     pub concurrency: u32,
 
-    /// How long each purchase waits between reading and writing the stock (default unit: µs)
-    #[arg(long, default_value = "5ms", value_parser = work_in_micros)]
+    /// How long each purchase waits between reading and writing the stock
+    #[arg(long, default_value = "5ms", value_parser = predecessor::delay)]
     pub delay: Duration,
 
-    /// Lock TTL (default unit: ms)
-    #[arg(long, default_value = "5s", value_parser = ttl)]
+    /// Lock TTL
+    #[arg(long, default_value = "5s", value_parser = predecessor::ttl)]
     pub ttl: Duration,
 
     /// Retry policy for a client that finds the lock already held. With `fifo`, up to 17 clients in
@@ -142,8 +142,8 @@ pub struct DeadlockArgs {
     #[arg(long, default_value_t = 2, value_parser = number::between::<u32>(2, 10))]
     pub processes: u32,
 
-    /// Lock TTL (default unit: ms)
-    #[arg(long, default_value = "3s", value_parser = ttl)]
+    /// Lock TTL
+    #[arg(long, default_value = "3s", value_parser = predecessor::ttl)]
     pub ttl: Duration,
 
     /// Locking strategies to test, separated by commas. Locklab tests one strategy at a time
@@ -164,13 +164,13 @@ pub struct CrashArgs {
     #[arg(long)]
     pub ttl_edge: bool,
 
-    /// Lock TTL (default unit: ms)
-    #[arg(long, default_value = "2s", value_parser = ttl)]
+    /// Lock TTL
+    #[arg(long, default_value = "2s", value_parser = predecessor::ttl)]
     pub ttl: Duration,
 
-    /// How long the lock holder works (default unit: ms). This flag has no effect unless you also
+    /// How long the lock holder works. This flag has no effect unless you also
     /// set --ttl-edge
-    #[arg(long, default_value = "3s", value_parser = work)]
+    #[arg(long, default_value = "3s", value_parser = predecessor::work)]
     pub work: Duration,
 
     /// Locking strategies to test, separated by commas. Locklab tests one strategy at a time
@@ -199,25 +199,25 @@ pub struct RetryArgs {
     #[arg(long, default_value_t = 15, value_parser = number::between::<u32>(0, 100_000))]
     pub max_retries: u32,
 
-    /// Initial backoff between attempts to acquire the lock (default unit: ms)
+    /// Initial backoff between attempts to acquire the lock
     #[arg(long, default_value = "100ms", value_parser = positive_duration)]
     pub base: Duration,
 
-    /// Maximum backoff between retries (default unit: ms). The default is at least --base
+    /// Maximum backoff between retries. The default is at least --base
     #[arg(long, default_value = "5s", value_parser = positive_duration)]
     pub cap: Duration,
 
-    /// How long a client may wait for the lock in total (default unit: ms). By default, this is
+    /// How long a client may wait for the lock in total. By default, this is
     /// --cap times --max-retries, plus 45s
     #[arg(long, value_parser = positive_duration)]
     pub wait: Option<Duration>,
 
-    /// Lock TTL (default unit: ms)
-    #[arg(long, default_value = "2s", value_parser = ttl)]
+    /// Lock TTL
+    #[arg(long, default_value = "2s", value_parser = predecessor::ttl)]
     pub ttl: Duration,
 
-    /// How long each purchase waits between reading and writing the stock (default unit: µs)
-    #[arg(long, default_value = "1ms", value_parser = work_in_micros)]
+    /// How long each purchase waits between reading and writing the stock
+    #[arg(long, default_value = "1ms", value_parser = work)]
     pub delay: Duration,
 
     /// Locking strategy to test
@@ -252,7 +252,7 @@ impl RetryArgs {
 /// Under which locks a holder is stopped in `locklab pause`.
 #[derive(Debug, Clone, Args)]
 pub struct PauseArgs {
-    /// Lock TTL (default unit: ms)
+    /// Lock TTL
     #[arg(long, default_value = "1s", value_parser = ttl)]
     pub ttl: Duration,
 

@@ -27,7 +27,7 @@ pub struct RedisArgs {
           hide_short_help = true, value_parser = number::between::<u32>(0, 100))]
     pub redis_replicas_acked: u32,
 
-    /// How long Locklab waits for Redis replicas to acknowledge a write (default unit: ms). After
+    /// How long Locklab waits for Redis replicas to acknowledge a write. After
     /// this timeout, Locklab releases the lock and does not confirm the sale to the client
     #[arg(long, env = "LOCKLAB_REDIS_ACK_TIMEOUT", default_value = "500ms", hide_short_help = true,
           value_parser = positive_duration)]

@@ -37,7 +37,7 @@ pub struct DatabaseArgs {
           value_parser = number::between::<u32>(1, 1_000))]
     pub mysql_pool_size: u32,
 
-    /// Connection and response timeout for PostgreSQL and MySQL (default unit: ms). Time spent
+    /// Connection and response timeout for PostgreSQL and MySQL. Time spent
     /// waiting for a lock does not count toward this timeout. Allow enough time for your database
     /// to commit a transaction
     #[arg(long, env = "LOCKLAB_SQL_TIMEOUT", default_value = "2s", hide_short_help = true,

@@ -24,7 +24,7 @@ pub async fn run(config: &Config, args: &RunAllArgs) -> Result<Report, ScenarioE
     }
     let policies = ["--retry=fixed,exponential,jitter", &processes];
     let sorted = ["--mitigate"];
-    let slow = ["--ttl-edge", "--ttl=1000"];
+    let slow = ["--ttl-edge", "--ttl=1s"];
     for (mut report, flags) in [
         (sold, &race[..]),
         (deadlock::run(context, &args.with(&[])?).await?, &[]),

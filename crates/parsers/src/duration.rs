@@ -81,7 +81,39 @@ fn times(number: &str, factor: u64) -> Option<u64> {
     rest.is_multiple_of(parts).then(|| whole.checked_add(rest / parts))?
 }
 
-/// Reads a duration from the command line, where a bare number counts milliseconds.
+/// Reads a duration that a person has typed, and that `is_valid` accepts. Only 0 needs no unit,
+/// because tools disagree on whether a bare number counts seconds or milliseconds. `valid` says
+/// what is accepted, and continues "expected a duration".
+///
+/// # Errors
+/// The text has no unit, or is not a valid duration. The error says what to write.
+pub fn parse_with_unit(
+    text: &str,
+    valid: &str,
+    is_valid: impl Fn(Duration) -> bool,
+) -> Result<Duration, String> {
+    let read = |text: &str| parse(text, BareUnit::Millis).filter(|it| is_valid(*it));
+    let expected = || format!("expected a duration {valid}. {DURATION_UNITS}");
+    if !lacks_unit(text) {
+        return read(text).ok_or_else(expected);
+    }
+    let spellings = ["s", "ms", "us"].map(|unit| format!("{text}{unit}"));
+    let spellings = Vec::from_iter(spellings.into_iter().filter(|it| read(it).is_some()).take(2));
+    Err(match spellings.is_empty() {
+        true => format!("the number needs a unit: {}", expected()),
+        false => format!("the number needs a unit, as in {}", spellings.join(" or ")),
+    })
+}
+
+/// Whether the text is a number other than 0, without a unit.
+#[must_use]
+pub fn lacks_unit(text: &str) -> bool {
+    text.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.')
+        && text.parse().is_ok_and(|number: f64| number > 0.0)
+}
+
+/// Reads a duration in which a bare number counts milliseconds. Where seconds are as plausible, use
+/// [`parse_with_unit`].
 ///
 /// # Errors
 /// The text is not a duration. The error says what is valid.
@@ -138,6 +170,23 @@ mod tests {
         ];
         for (text, bare, micros) in cases {
             assert_eq!(parse(text, bare), micros.map(Duration::from_micros), "{text:?}");
+        }
+    }
+
+    #[test]
+    fn typed_duration_needs_a_unit_unless_it_is_zero() {
+        let read = |text| parse_with_unit(text, "of at most 60s", |it| it.as_secs() <= 60);
+        assert_eq!(read("1.5s"), Ok(Duration::from_millis(1_500)));
+        assert_eq!([read("0"), read("0.0")], [Ok(Duration::ZERO), Ok(Duration::ZERO)]);
+        for (text, error) in [
+            ("60", "the number needs a unit, as in 60s or 60ms"),
+            ("0.5", "the number needs a unit, as in 0.5s or 0.5ms"),
+            ("3600", "the number needs a unit, as in 3600ms or 3600us"),
+            ("99000000", "the number needs a unit: expected a duration of at most 60s"),
+            ("2m", "expected a duration of at most 60s"),
+            ("soon", "expected a duration of at most 60s"),
+        ] {
+            assert!(read(text).unwrap_err().starts_with(error), "{text}: {:?}", read(text));
         }
     }
 

@@ -41,7 +41,7 @@ fn ignored_flag_warns_and_does_not_fail() {
 /// `locklab advise` had a list of kinds of servers under this name.
 #[test]
 fn renamed_flag_keeps_its_old_name() {
-    let case = "advise --json --work=100 --worst=2s --buyers=5 --double-sale=costly \
+    let case = "advise --json --work=100ms --worst=2s --buyers=5 --double-sale=costly \
                 --processes=one --change=counter";
     let case: Vec<&str> = case.split_whitespace().collect();
     let advised = |more: &[&str]| {

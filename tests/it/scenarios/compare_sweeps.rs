@@ -193,10 +193,10 @@ async fn waiter_limit_and_pool_waits_reach_child_processes() {
 #[tokio::test]
 async fn clients_in_a_loop_sweep_their_number_or_their_work() {
     let load = ["--lock=safe", "--duration=100ms", "--products=2"];
-    let clients = report(&[&load[..], &["--concurrency=4,1,4", "--work=5"]].concat()).await;
+    let clients = report(&[&load[..], &["--concurrency=4,1,4", "--work=5ms"]].concat()).await;
     assert_eq!(column(&clients, "sweep", "value"), ["1", "4"]);
     assert_eq!(column(&clients, "sweep", "contention")[0], "0%");
-    let works = report(&[&load[..], &["--concurrency=2", "--work=500us,30"]].concat()).await;
+    let works = report(&[&load[..], &["--concurrency=2", "--work=500us,30ms"]].concat()).await;
     assert_eq!(column(&works, "sweep", "value"), ["0.5", "30"]);
     assert!(column(&works, "sweep", "p50-ms")[1].parse::<f64>().unwrap() >= 30.0);
 }
@@ -232,14 +232,14 @@ fn bad_values_and_combinations_name_the_fix() {
         ("--concurrency=8,0", "from 1 to 200"),
         ("--rate=100/s --concurrency=8", "cannot be combined"),
         ("--rate=100 --processes=2", "Remove --processes"),
-        ("--rate=1,2 --work=1,2", "only one of --rate, --concurrency and --work"),
-        ("--concurrency=1,2 --delay=1,2", "only one of --rate, --concurrency and --work"),
+        ("--rate=1,2 --work=1ms,2ms", "only one of --rate, --concurrency and --work"),
+        ("--concurrency=1,2 --delay=1ms,2ms", "only one of --rate, --concurrency and --work"),
         ("--wait=0", "above 0 and of at most 600s"),
         ("--wait=601s", "above 0 and of at most 600s"),
         ("--max-retries=-1", "from 0 to 100000"),
         ("--waiter-limit=5", "on, off"),
         ("--holds=file", "--holds needs --rate"),
-        ("--rate=1 --holds=file --work=5", "cannot be used with"),
+        ("--rate=1 --holds=file --work=5ms", "cannot be used with"),
         ("--rate=1 --holds=missing", "Specify a readable file"),
         ("--rate=1 --unit=s", "--holds <FILE>"),
         ("--duration=21s", "at most 20s without --rate"),

@@ -287,7 +287,7 @@ async fn server_crash_gives_partial_results() {
 async fn too_short_lease_is_not_a_failure() {
     for scenario in [&["crash", "--lock=safe,watchdog"][..], &["deadlock"]] {
         // Who was too slow to be granted anything was kept out as well.
-        let (command, _servers) = prepared(&[scenario, &["--ttl=1", "--json"]].concat()).await;
+        let (command, _servers) = prepared(&[scenario, &["--ttl=1ms", "--json"]].concat()).await;
         let (code, report) = read(&output(command).await);
         assert!([0, 2].contains(&code), "{:#?}", checks(&report).collect::<Vec<_>>());
         assert!(checks(&report).all(|check| check["met"] != "no"), "{report:#}");
@@ -382,7 +382,8 @@ async fn dead_holder_blocks_until_its_lease_expires() {
 #[cfg(feature = "slow-tests")]
 async fn work_outlasting_its_lease_oversells_unless_fenced() {
     let locks = "--lock=safe,watchdog,fenced,mutex,postgres-advisory";
-    let report = expected_report(&["crash", "--ttl-edge", "--ttl=500", "--work=1000", locks]).await;
+    let report =
+        expected_report(&["crash", "--ttl-edge", "--ttl=500ms", "--work=1000", locks]).await;
     let sold = |lock: &str| {
         let run = list(&report, "runs").iter().find(|run| run["strategy"] == lock).unwrap();
         run["sold"].as_i64().unwrap()

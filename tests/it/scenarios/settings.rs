@@ -55,9 +55,9 @@ async fn retry_states_each_setting() {
     let cases = [
         ("--retry=jitter", "all 1ms 2s jitter 100ms 5s 120s 15"),
         ("--retry=fixed", "all 1ms 2s fixed 100ms 5s 120s 15"),
-        ("--retry=jitter --work=7", "all 7ms 2s jitter 100ms 5s 120s 15"),
+        ("--retry=jitter --work=7ms", "all 7ms 2s jitter 100ms 5s 120s 15"),
         ("--retry=jitter --ttl=9s", "all 1ms 9s jitter 100ms 5s 120s 15"),
-        ("--retry=jitter --base=3", "all 1ms 2s jitter 3ms 5s 120s 15"),
+        ("--retry=jitter --base=3ms", "all 1ms 2s jitter 3ms 5s 120s 15"),
         ("--retry=fixed --base=6s --stock=2 --max-retries=0", "all 1ms 2s fixed 6s 6s 45s 0"),
         ("--retry=jitter --cap=1s", "all 1ms 2s jitter 100ms 1s 60s 15"),
         ("--retry=jitter --wait=8s", "all 1ms 2s jitter 100ms 5s 8s 15"),
@@ -70,7 +70,7 @@ async fn retry_states_each_setting() {
 async fn oversell_and_its_export_state_each_setting() {
     let cases = [
         ("", "all 5ms 5s none 100ms 2s 10s 0"),
-        ("--work=7", "all 7ms 5s none 100ms 2s 10s 0"),
+        ("--work=7ms", "all 7ms 5s none 100ms 2s 10s 0"),
         ("--ttl=9s", "all 5ms 9s none 100ms 2s 10s 0"),
         ("--retry=jitter --processes=2", "all 5ms 5s jitter 100ms 2s 10s 15"),
     ];
@@ -82,9 +82,9 @@ async fn oversell_and_its_export_state_each_setting() {
 #[tokio::test]
 async fn compare_states_only_the_measured_orders() {
     let cases = [
-        ("--base=3", "all 1ms 2s jitter 3ms 100ms 2.1s no limit"),
-        ("--base=150", "all 1ms 2s jitter 150ms 150ms 2.1s no limit"),
-        ("--cap=9 --processes=2", "all 1ms 2s jitter 5ms 9ms 2.1s no limit"),
+        ("--base=3ms", "all 1ms 2s jitter 3ms 100ms 2.1s no limit"),
+        ("--base=150ms", "all 1ms 2s jitter 150ms 150ms 2.1s no limit"),
+        ("--cap=9ms --processes=2", "all 1ms 2s jitter 5ms 9ms 2.1s no limit"),
     ];
     let scenario = ["compare", "--lock=safe", "--retry=jitter", "--runs=1", "--duration=100ms"];
     assert_stated(&scenario, 3, &cases).await;

@@ -132,7 +132,7 @@ async fn scenario_reports_are_legible() {
     for (name, flags, code, pictures) in [
         ("oversell", &["--lock=none,safe", "--concurrency=40", "--ttl=60s"][..], 1, 4),
         ("retry", &["--concurrency=6", "--stock=3", "--max-retries=3"], 0, 2),
-        ("crash", &["--ttl-edge", "--ttl=300", "--work=600", "--lock=safe,fenced"], 0, 2),
+        ("crash", &["--ttl-edge", "--ttl=300ms", "--work=600ms", "--lock=safe,fenced"], 0, 2),
     ] {
         let page = file(&format!("report-{name}.html"));
         let flags = [&[name], flags, &["--quiet", "--html", page.to_str().unwrap()]].concat();
@@ -162,9 +162,9 @@ async fn every_layout_is_usable() {
     for (name, flags) in [
         ("check", &[&["--only=late-release", "--"], &worker[..]].concat()[..]),
         ("advise", &["--holders=3"]),
-        ("compare", &["--lock=none,safe", "--retry=jitter", "--duration=50", "--runs=1"]),
-        ("compare", &["--lock=safe,atomic", "--rate=50,400", "--work=9", "--duration=200"]),
-        ("deadlock", &["--ttl=500"]),
+        ("compare", &["--lock=none,safe", "--retry=jitter", "--duration=50ms", "--runs=1"]),
+        ("compare", &["--lock=safe,atomic", "--rate=50,400", "--work=9ms", "--duration=200ms"]),
+        ("deadlock", &["--ttl=500ms"]),
     ] {
         let page = file(&format!("layout-{name}.html"));
         fs::remove_file(&page).ok();

@@ -4,7 +4,7 @@ use std::ffi::OsString;
 
 use tokio::time::Duration;
 
-use locklab_parsers::duration::{self, DURATION_UNITS};
+use locklab_parsers::duration::parse_with_unit;
 
 /// A command line, quoted for a shell.
 pub(crate) fn shell_words(command: &[OsString]) -> String {
@@ -25,14 +25,8 @@ pub(crate) fn between(
     min: Duration,
     max: Duration,
 ) -> impl Fn(&str) -> Result<Duration, String> + Clone {
-    move |text| match duration::parse_flag(text) {
-        Ok(duration) if (min..=max).contains(&duration) => Ok(duration),
-        _ => Err(format!(
-            "expected a duration from {} to {}, such as 5s. {DURATION_UNITS}",
-            seconds(min),
-            seconds(max)
-        )),
-    }
+    let valid = format!("from {} to {}, such as 5s", seconds(min), seconds(max));
+    move |text| parse_with_unit(text, &valid, |duration| (min..=max).contains(&duration))
 }
 
 /// Formats a duration for a report: `30 ms`, `2 s`, `2.5 s`.

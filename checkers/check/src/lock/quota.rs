@@ -66,7 +66,7 @@ impl Rate {
             };
             Some(Self {
                 calls: calls.trim().parse().ok()?,
-                window: duration::parse_flag(window).ok()?,
+                window: duration::parse_with_unit(window, "", |_| true).ok()?,
             })
         });
         let is_valid = |it: &Self| {
@@ -74,8 +74,9 @@ impl Rate {
         };
         rate.filter(is_valid).ok_or_else(|| {
             format!(
-                "expected 1 to {CALLS_MAX} calls per window of {} to {}, such as 3/2s. If your \
-                 real limit is higher or longer, lower it in the program that you check",
+                "expected 1 to {CALLS_MAX} calls per window of {} to {}, with a unit, such as \
+                 3/2s. If your real limit is higher or longer, lower it in the program that you \
+                 check",
                 seconds(TTL_MIN),
                 seconds(TTL_MAX)
             )

@@ -4,7 +4,7 @@ use tokio::time::Duration;
 
 use super::case::{Case, flag_value, in_units};
 use locklab_cli::{WANTING_MAX, WorkWhen};
-use locklab_locks::duration::parse_flag;
+use locklab_locks::duration::parse_with_unit;
 
 /// A figure that the user can give.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -73,8 +73,8 @@ impl Workload {
         let mut new = *self;
         let text = text.trim();
         match figure {
-            Figure::Work => new.work = Some(parse_flag(text)?),
-            Figure::Worst => new.worst = Some(parse_flag(text)?),
+            Figure::Work => new.work = Some(parse_duration(text)?),
+            Figure::Worst => new.worst = Some(parse_duration(text)?),
             Figure::Buyers => new.buyers = Some(parse_count(text, 1)?),
             Figure::Holders => new.holders = Some(parse_count(text, 2)?),
         }
@@ -106,6 +106,10 @@ impl Workload {
         case.buyers = self.buyers.unwrap_or(case.buyers);
         case.holders = self.holders.or(case.holders);
     }
+}
+
+fn parse_duration(text: &str) -> Result<Duration, String> {
+    parse_with_unit(text, "such as 300ms", |_| true)
 }
 
 fn parse_count(text: &str, min: u32) -> Result<u32, String> {

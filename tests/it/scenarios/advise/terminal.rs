@@ -178,7 +178,7 @@ async fn menu_rejects_other_text_and_accepts_arrow_keys() {
 
 #[tokio::test]
 async fn flags_that_answer_every_question_skip_the_dialogue() {
-    let six = "--change=row --work=1 --worst=1 --buyers=2 --double-sale=costly --processes=one";
+    let six = "--change=row --work=1ms --worst=1ms --buyers=2 --double-sale=costly --processes=one";
     for flags in [
         six,
         "--change=row --work-when=before-sale",

@@ -40,7 +40,7 @@ async fn advice_uses_the_given_figures() {
         ("between=undo&work=2s&buyers=101", "waits 200 s."),
         ("between=undo&work=2s&buyers=101", "--work 2s --concurrency 101"),
         ("between=logic&work=1ms&buyers=1", "at most 1000 sales a second per product."),
-        ("between=logic&work=300&buyers=200", "too slow for a hot product"),
+        ("between=logic&work=300ms&buyers=200", "too slow for a hot product"),
         ("between=undo&work=soon", "Invalid value: expected a number with a unit"),
         ("between=payment", "Unknown answer between=payment. Using nothing."),
         ("between=undo&buyers=0", "Invalid value: expected a whole number from 1"),

@@ -16,7 +16,7 @@ use locklab_api::{
     },
     response::problem::Problem,
 };
-use locklab_locks::mistake::Mistake;
+use locklab_locks::{duration, mistake::Mistake};
 use locklab_shop::strategy::Strategy;
 
 parameters!(RaceParameters: LESSON, RACE_STRATEGIES, BUYERS, RACE_STOCK, WORK, RACE_TTL, RACE_RETRY, RACE_MISTAKE, SEED);
@@ -126,6 +126,23 @@ impl RaceRequest {
     }
 }
 
+/// Rejects a duration that was typed into the form without a unit. `given` has the fields of the
+/// form and those of `query`, in which a bare number counts milliseconds.
+///
+/// # Errors
+/// A duration lacks its unit.
+pub fn require_units(given: &[(String, String)], query: &Fields) -> Result<(), Problem> {
+    for parameter in [&WORK, &RACE_TTL].into_iter().filter(|it| !query.has(it)) {
+        let name = parameter.name;
+        let is_bare = |(key, text): &&(String, String)| key == name && duration::lacks_unit(text);
+        if let Some((_, text)) = given.iter().find(is_bare) {
+            let detail = format!("{name}={text} needs a unit, as in {text}s or {text}ms");
+            return Err(Problem::invalid(name, detail, duration::DURATION_VALID));
+        }
+    }
+    Ok(())
+}
+
 fn require_mistake(strategy: &Strategy, mistake: &str) -> Result<(), Problem> {
     let valid = Vec::from_iter(strategy.mistakes().map(Mistake::name));
     if valid.contains(&mistake) {
@@ -214,6 +231,17 @@ mod tests {
              --delay=10s --ttl=10s --retry=fifo --seed=7"
         );
         Scenario::parse(&command).unwrap();
+    }
+
+    #[test]
+    fn only_a_form_needs_units() {
+        let check = |name: &str, text: &str, query| {
+            let query = Fields::query(query, RaceParameters::ALL).unwrap();
+            require_units(&[(name.to_owned(), text.to_owned())], &query).is_ok()
+        };
+        assert!(!check("ttl", "5", None) && !check("work", "2000", None));
+        assert!(check("ttl", "5s", None) && check("buyers", "5", None));
+        assert!(check("ttl", "500", Some("ttl=500")));
     }
 
     #[test]

@@ -19,7 +19,7 @@ use utoipa::ToSchema;
 use crate::http::{
     races::{
         Race, ReportFiles,
-        params::{RaceParameters, RaceRequest},
+        params::{RaceParameters, RaceRequest, require_units},
         presets::Lesson,
     },
     state::App,
@@ -171,6 +171,7 @@ async fn start(
     let (parts, body) = request.into_parts();
     let token = app.admin_token.as_deref();
     let mut fields = Fields::read_as_admin(token, &parts, body, RaceParameters::ALL, given).await?;
+    require_units(given, &Fields::query(parts.uri.query(), RaceParameters::ALL)?)?;
     let race = app.races.start(RaceRequest::read(&mut fields)?)?;
     // Its page has these elements from the start. Later, only those that change are sent.
     race.set_progress(race::progress("", None, None).into_string());

@@ -125,8 +125,10 @@ impl Form<'_> {
     }
 
     fn time(&self, name: &str, label: &str, hint: &str) -> Markup {
+        // Unlike the API, a form takes no bare number.
+        let pattern = format!("(?=.*[^0-9.]){DURATION_PATTERN}");
         let input = html! {
-            input type="text" name=(name) value=(self.text(name)) pattern=(DURATION_PATTERN)
+            input type="text" name=(name) value=(self.text(name)) pattern=(pattern)
                 title="a number with a unit, such as 20ms or 2s" required;
         };
         self.field(name, label, &input, hint)
