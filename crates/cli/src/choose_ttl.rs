@@ -79,13 +79,14 @@ pub struct ChooseTtlArgs {
     pub report: OutputArgs,
 }
 
-/// `--column`, `--unit` and `--decimal-mark`. They are not fields of [`ChooseTtlArgs`], because
-/// programs may build that with a literal.
+/// The flags that say how to read the file of `--holds`.
 #[derive(Debug, Clone, Default)]
 #[non_exhaustive]
 pub struct HoldsFormat {
     /// The column, JSON member or k6 metric with the hold times, by name or number.
     pub column: Option<String>,
+    /// The column that says how many holds a row stands for, or `none`.
+    pub count_column: Option<String>,
     /// The unit of bare numbers.
     pub unit: Option<String>,
     /// The decimal mark of numbers such as `1,234`: a point or a comma.
@@ -108,7 +109,12 @@ impl HoldsFormat {
         let column = flag("column").value_name("NAME").help(
             "The column, JSON field or k6 metric that contains your lock hold times. Give a \
              column name, or a column number starting at 1. By default, Locklab picks the column \
-             whose heading names a duration, or else the only numeric column",
+             whose heading names a duration, or else the only column",
+        );
+        let count = flag("count-column").value_name("NAME").help(
+            "The column or JSON field that says how many holds each row stands for, in a grouped \
+             export. Give `none` if each row is one hold. Locklab asks for this flag if the file \
+             has a column such as `count`",
         );
         let units = ["ns", "us", "ms", "s", "min"].map(|unit| match unit {
             "us" => PossibleValue::new(unit).aliases(["µs", "μs"]),
@@ -125,14 +131,19 @@ impl HoldsFormat {
              is a decimal or has a thousands separator. By default, Locklab uses the decimal mark \
              of the other numbers",
         );
-        subcommand.args([column, unit, mark])
+        subcommand.args([column, count, unit, mark])
     }
 
     pub(super) fn from_matches(matches: &ArgMatches) -> Self {
         let own = [NAME, compare::NAME].into_iter().find_map(|it| matches.subcommand_matches(it));
         let value = |flag| own?.get_one::<String>(flag).cloned();
         let decimal_mark = value("decimal-mark").map(|it| if it == "comma" { ',' } else { '.' });
-        Self { column: value("column"), unit: value("unit"), decimal_mark }
+        Self {
+            column: value("column"),
+            count_column: value("count-column"),
+            unit: value("unit"),
+            decimal_mark,
+        }
     }
 }
 

@@ -117,10 +117,9 @@ async fn choose(
 /// How the file was read. This is part of the verdict, because a wrong column or unit gives a
 /// plausible TTL.
 fn describe_input(holds: &HoldTimes) -> String {
-    let HoldTimes { column, unit, median, warnings, .. } = holds;
+    let HoldTimes { column, unit, median, .. } = holds;
     let median = if *median < 1e3 { short(*median) + " ms" } else { short(median / 1e3) + " s" };
-    let warnings = warnings.iter().map(|warning| format!(" Warning: {warning}."));
-    format!(" Column: {column}. Unit: {unit}. Median: {median}.") + &warnings.collect::<String>()
+    format!(" Column: {column}. Unit: {unit}. Median: {median}.")
 }
 
 /// Builds the samples from imported hold times.

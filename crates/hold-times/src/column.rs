@@ -1,10 +1,10 @@
 //! Converts the cells of the selected column to milliseconds. The decimal mark and the unit are
 //! decided once, for the whole column.
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, iter};
 
 use super::{
-    HoldTimes, MILLIS_MAX, Options, Skipped, cell_error,
+    HoldTimes, MILLIS_MAX, Options, Skipped, cell_error, counts,
     heading::{self, Rank, UnitHint},
     number::{self, Mark, Value, is_missing_value},
     quote,
@@ -17,8 +17,12 @@ const K6_DEFAULT: &str = "http_req_duration";
 const ASSUMED: &str = "assumed; --unit overrides it";
 const EXPECTED: &str = "expected a positive duration of at most a day, such as 12.5ms, 2s, \
                         0:01:05 (h:mm:ss) or PT1.5S";
-/// From this share of failed rows on, they are worth a warning.
+/// From this share of failed rows on, they would distort the hold times.
 const FAILED_PERCENT_MIN: usize = 5;
+/// The end of an error for statistics, whose slow holds are averaged away or missing.
+pub(super) const SINGLE_HOLDS: &str = "Averages and percentiles hide the slow holds. Export one \
+                                       row for each single hold, or select such a column with \
+                                       --column";
 const SET_UNIT: &str = "Set --unit to ns, us, ms, s or min";
 
 #[derive(Default)]
@@ -35,8 +39,11 @@ pub(super) struct Column {
     pub cells: Vec<(usize, Result<Value, String>)>,
     /// The lines that the file marks as failed, in order.
     pub failed: Vec<usize>,
+    /// The line and the count of each row, in order. Empty without `--count-column`.
+    pub counts: Vec<(usize, Value)>,
+    /// Whether the file has nothing but this column, so that its name does not matter.
+    pub is_alone: bool,
     pub skipped: Skipped,
-    pub warnings: Vec<String>,
 }
 
 impl Column {
@@ -71,6 +78,9 @@ impl Column {
     }
 
     pub fn into_hold_times(mut self, options: Options<'_>) -> Result<HoldTimes, String> {
+        if heading::is_statistic(&self.heading) {
+            return Err(format!("{} is a statistic of many holds. {SINGLE_HOLDS}", self.name));
+        }
         let decimal_mark = self.decimal_mark(options.decimal_mark)?;
         let has_unit = |has: bool| {
             self.cells.iter().any(|(_, cell)| matches!(cell, Ok(it) if it.unit.is_some() == has))
@@ -83,6 +93,8 @@ impl Column {
             _ => format!("{unit} ({source})"),
         };
         let mut millis = Vec::with_capacity(self.cells.len());
+        let mut rows = 0;
+        let mut failed = 0;
         for (line, cell) in &self.cells {
             let value = match cell {
                 Ok(value) => value,
@@ -92,14 +104,16 @@ impl Column {
                 }
                 Err(text) => return Err(cell_error(*line, text, EXPECTED)),
             };
-            let is_thousands = matches!(value.mark, Mark::Ambiguous(mark) if mark != decimal_mark);
-            let number = if is_thousands { (value.number * 1e3).round() } else { value.number };
+            let number = value.resolve(decimal_mark);
             let ms = value.unit.unwrap_or(unit).to_millis(number);
             if ms == 0.0 {
                 // k6 reports 0 for a failed connection, and Locklab for a lock that was not held.
                 self.skipped.add("zero", 1);
             } else if ms > 0.0 && ms <= MILLIS_MAX {
-                millis.push(ms);
+                let repeats = self.repeats(*line, decimal_mark, millis.len())?;
+                millis.extend(iter::repeat_n(ms, repeats));
+                rows += 1;
+                failed += if self.failed.binary_search(line).is_ok() { repeats } else { 0 };
             } else {
                 let text = format!("{number}{}", value.unit.unwrap_or(unit));
                 let problem = format!("{EXPECTED}. Check that --column and --unit match the file");
@@ -110,6 +124,8 @@ impl Column {
             let skipped = self.skipped.describe();
             return Err(format!("the file contains no hold times. Rows skipped: {skipped}"));
         };
+        self.reject_guess(options)?;
+        self.reject_failures(failed, millis.len())?;
         let mut sorted = millis.clone();
         sorted.sort_unstable_by(f64::total_cmp);
         let median = sorted[others.len() / 2].midpoint(sorted[sorted.len() / 2]);
@@ -122,40 +138,50 @@ impl Column {
             ));
         }
         if others.len() >= 3 && (others.iter().sum::<f64>() - last).abs() <= last * 1e-6 {
-            let warning = "the last value is the sum of all others. If it is a total, delete it";
-            self.warnings.push(warning.to_owned());
+            let problem = "the last value is the sum of all others";
+            return Err(format!(
+                "{problem}. If it is a total, delete it. If not, move it up a row"
+            ));
         }
-        let doubts = [self.guess(options), self.failures()];
-        self.warnings.splice(..0, doubts.into_iter().flatten());
-        let Self { name: column, skipped, warnings, .. } = self;
-        Ok(HoldTimes { millis, sorted, median, column, unit: described, skipped, warnings })
+        let Self { name: column, skipped, .. } = self;
+        Ok(HoldTimes { millis, sorted, median, rows, column, unit: described, skipped })
     }
 
-    /// A warning if the column was chosen only because it has numbers.
-    fn guess(&self, options: Options<'_>) -> Option<String> {
-        let has_units =
-            self.cells.iter().any(|(_, cell)| matches!(cell, Ok(it) if it.unit.is_some()));
-        let is_guess = options.column.is_none() && !self.heading.is_empty() && !has_units;
-        (is_guess && !heading::suggests_duration(&self.heading)).then(|| {
-            format!(
-                "Locklab guessed {}, whose name suggests no duration. Confirm or correct that with \
-                 --column",
-                self.name
-            )
-        })
+    /// How many holds a line stands for.
+    fn repeats(&self, line: usize, decimal_mark: char, earlier: usize) -> Result<usize, String> {
+        let Ok(at) = self.counts.binary_search_by_key(&line, |(line, _)| *line) else {
+            return Ok(1);
+        };
+        counts::repeats(line, self.counts[at].1.resolve(decimal_mark), earlier)
     }
 
-    fn failures(&self) -> Option<String> {
-        let is_failed = |line: &usize| self.failed.binary_search(line).is_ok();
-        let values = || self.cells.iter().filter(|(_, cell)| cell.is_ok());
-        let failed = values().filter(|(line, _)| is_failed(line)).count();
-        let rows = values().count();
-        (100 * failed >= FAILED_PERCENT_MIN * rows).then(|| {
-            format!(
-                "the file marks {failed} of {rows} rows as failed. A failed request may never have \
-                 held the lock, so remove those rows, or repeat the load test"
-            )
-        })
+    /// Rejects a column that was chosen only because it has numbers, as one of user IDs would be.
+    fn reject_guess(&self, options: Options<'_>) -> Result<(), String> {
+        let has_unit =
+            |(_, cell): &(_, Result<Value, _>)| matches!(cell, Ok(it) if it.unit.is_some());
+        let is_known = options.column.is_some()
+            || self.is_alone
+            || heading::suggests_duration(&self.heading)
+            || self.cells.iter().any(has_unit);
+        if is_known {
+            return Ok(());
+        }
+        let name = &self.name;
+        Err(format!(
+            "no heading names a duration. If the numbers in column {name} are the hold times, pass \
+             `--column {name}`"
+        ))
+    }
+
+    /// A column of hold times has only requests that held the lock, however they ended.
+    fn reject_failures(&self, failed: usize, all: usize) -> Result<(), String> {
+        if 100 * failed < FAILED_PERCENT_MIN * all || heading::rank(&self.heading) == Rank::Hold {
+            return Ok(());
+        }
+        Err(format!(
+            "the file marks {failed} of {all} requests as failed, and they may never have held the \
+             lock. Remove those rows or, if they did hold it, the column that marks them"
+        ))
     }
 
     /// The unit of bare numbers, and where it came from.
@@ -171,7 +197,7 @@ impl Column {
 
     /// The decimal mark for cells such as `1,234`: that of the flag, that of the other cells, or
     /// the usual one beside this delimiter.
-    fn decimal_mark(&mut self, flag: Option<char>) -> Result<char, String> {
+    fn decimal_mark(&self, flag: Option<char>) -> Result<char, String> {
         let usual = if self.delimiter == b';' { ',' } else { '.' };
         let mut point = None;
         let mut comma = None;
@@ -206,11 +232,10 @@ impl Column {
         let text = format!("{number:.3}").replace('.', &mark.to_string());
         let [same, other] = if mark == '.' { ["point", "comma"] } else { ["comma", "point"] };
         let fix = format!("If the {same} separates thousands, pass `--decimal-mark {other}`");
-        if mark != usual {
+        // Among integers, `1.234` may be one of them, unless a comma separates the columns.
+        if mark != usual || has_integers && self.delimiter != b',' {
             let problem = format!("{fix}. If this is a decimal, pass `--decimal-mark {same}`");
             return Err(cell_error(*line, &text, &format!("this number is ambiguous. {problem}")));
-        } else if has_integers && self.delimiter != b',' {
-            self.warnings.push(format!("{text} on line {line} was read as a decimal. {fix}"));
         }
         Ok(usual)
     }

@@ -1,15 +1,22 @@
 //! Decodes a file to text with `\n` line endings, and one at the end.
 
+/// Names the fix for the binary files that people pass by mistake.
+pub(super) fn reject_archives(bytes: &[u8]) -> Result<(), &'static str> {
+    match bytes {
+        [b'P', b'K', 3, 4, ..] | [0xD0, 0xCF, 0x11, 0xE0, ..] => {
+            Err("the file is a spreadsheet workbook or a ZIP archive. Save the sheet as CSV")
+        }
+        [0x1F, 0x8B, ..] => {
+            Err("the file is compressed with gzip. Run `zcat FILE | locklab choose-ttl --holds -`")
+        }
+        _ => Ok(()),
+    }
+}
+
 /// Decodes UTF-8, UTF-16 with or without a byte order mark, and Latin-1, which agrees with
 /// Windows-1252 on every character that a duration can contain.
 pub(super) fn decode(bytes: &[u8]) -> Result<String, String> {
     let text = match bytes {
-        [b'P', b'K', 3, 4, ..] | [0xD0, 0xCF, 0x11, 0xE0, ..] => {
-            Err("the file is a spreadsheet workbook or a ZIP archive. Save the sheet as CSV")?
-        }
-        [0x1F, 0x8B, ..] => {
-            Err("the file is compressed with gzip. Run `zcat FILE | locklab choose-ttl --holds -`")?
-        }
         [0xFF, 0xFE, ..] | [1..=0xFF, 0, ..] => utf16(bytes, u16::from_le_bytes),
         [0xFE, 0xFF, ..] | [0, 1..=0xFF, ..] => utf16(bytes, u16::from_be_bytes),
         _ => Some(match str::from_utf8(bytes) {

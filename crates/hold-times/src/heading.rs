@@ -11,6 +11,15 @@ const LABELS: &str = "id index row status code bytes size port pid timestamp epo
 /// Words for numbers that are rarely measured durations.
 const NON_DURATION_WORDS: &str =
     "count thread threads start end at since until threshold ttl limit timeout retries";
+/// Words for a statistic of many holds.
+const STATISTICS: &str = "avg average averages mean median medians max maximum minimum sum stddev \
+                          stdev percentile percentiles pct pctl quantile quantiles mittelwert \
+                          durchschnitt moyenne promedio";
+/// Words for the number of holds that a row stands for, and those that may stand beside them.
+const COUNTS: &str = "count counts cnt n freq frequency occurrences weight samples observations \
+                      holds requests calls hits events anzahl häufigkeit";
+const BESIDE_COUNTS: &str =
+    "num number of total hold lock duration sample request call event row rows doc value star";
 /// Units that are not supported, and must not be taken for milliseconds.
 const UNSUPPORTED: &str = "ps cs ds tick ticks cycles jiffies d day days weeks";
 /// What follows `us` in the name of a cloud region.
@@ -24,6 +33,8 @@ pub(super) enum Rank {
     Label,
     /// The heading does not name a duration.
     Numeric,
+    /// The heading names an average or a percentile.
+    Statistic,
     /// The heading has a unit of time.
     Unit,
     Duration,
@@ -66,6 +77,66 @@ fn words(heading: &str) -> Vec<String> {
     words
 }
 
+/// Whether a word names a percentile, as `p99`, `p999` and `95th` do.
+pub(super) fn is_percentile(word: &str) -> bool {
+    let digits = word.strip_prefix(['p', 'P']).or_else(|| word.strip_suffix("th"));
+    digits.is_some_and(|it| (2..=4).contains(&it.len()) && it.bytes().all(|it| it.is_ascii_digit()))
+}
+
+/// Whether a heading names a statistic of many holds, as `avg(hold)`, `p(95)` and `90% Line` do.
+pub(super) fn is_statistic(heading: &str) -> bool {
+    let words = words(heading);
+    let is_number = |word: &str| word.parse::<u32>().is_ok();
+    // At the end, `min` may be minutes.
+    let is_minimum = words.first().is_some_and(|it| it == "min") && words.len() > 1;
+    is_minimum
+        || words.iter().any(|word| is_in(STATISTICS, word) || is_percentile(word))
+        || words.windows(2).any(|pair| pair[0] == "p" && is_number(&pair[1]))
+        || words.iter().any(|word| is_number(word) && heading.contains(&format!("{word}%")))
+}
+
+/// Whether a column says which percentile or bucket of a histogram each row is.
+pub(super) fn is_distribution_key(heading: &str) -> bool {
+    matches!(&words(heading)[..], [word] if is_in("percentile quantile pct le", word))
+}
+
+/// Whether a heading names a number of holds, as `count`, `COUNT(*)` and `Count of hold_ms` do.
+/// `retry_count` counts something else.
+pub(super) fn is_count(heading: &str) -> bool {
+    match &words(heading)[..] {
+        [first, second, ..] if first == "count" && (second == "of" || heading.contains('(')) => {
+            true
+        }
+        words => {
+            words.iter().any(|word| is_in(COUNTS, word))
+                && words.iter().all(|word| is_in(COUNTS, word) || is_in(BESIDE_COUNTS, word))
+        }
+    }
+}
+
+/// Whether the `s` of a unit follows what may be a micro sign in the wrong encoding, as in `?s`,
+/// `Âµs` or `&micro;s`.
+pub(super) fn has_damaged_unit(text: &str) -> bool {
+    text.match_indices(['s', 'S']).any(|(at, _)| {
+        let mut before = text[..at].chars().rev();
+        let is_damaged = match (before.next(), before.next()) {
+            (Some('µ' | 'μ' | 'Μ'), earlier) => earlier.is_some_and(|it| !it.is_ascii()),
+            (Some('_'), earlier) => earlier.is_none_or(|it| !it.is_alphanumeric()),
+            (Some(sign), _) if sign.is_ascii() => "?;*".contains(sign),
+            (Some(sign), _) => !sign.is_whitespace() && !"’（".contains(sign),
+            (None, _) => false,
+        };
+        let word = || text[at..].split(|it: char| !it.is_alphabetic()).next();
+        is_damaged && word().and_then(Unit::parse) == Some(Unit::S)
+    })
+}
+
+/// Whether a heading ends with something in brackets that may be a unit in another script.
+fn has_unknown_unit(heading: &str) -> bool {
+    let bracketed = heading.strip_suffix([')', ']']).and_then(|it| it.rsplit_once(['(', '[']));
+    bracketed.is_some_and(|(_, unit)| !unit.is_ascii() || unit.contains(['\\', '%']))
+}
+
 pub(super) fn rank(heading: &str) -> Rank {
     let words = words(heading);
     let has = |list: &str| words.iter().any(|word| is_in(list, word));
@@ -76,8 +147,10 @@ pub(super) fn rank(heading: &str) -> Rank {
     };
     if words.last().is_some_and(|word| is_in(LABELS, word)) {
         Rank::Label
-    } else if has(NON_DURATION_WORDS) || has("timestamp epoch unix") {
+    } else if has(NON_DURATION_WORDS) || has("timestamp epoch unix") || is_count(heading) {
         Rank::Numeric
+    } else if is_statistic(heading) {
+        Rank::Statistic
     } else if has("held haltezeit") || words.iter().any(is_hold) {
         Rank::Hold
     } else if has(DURATION) || (has(TIME_PREFIX_WORDS) && has("time")) {
@@ -104,6 +177,9 @@ pub(super) fn suggests_duration(heading: &str) -> bool {
 }
 
 pub(super) fn unit(heading: &str) -> UnitHint {
+    if has_damaged_unit(heading) {
+        return UnitHint::Unclear;
+    }
     let words = words(heading);
     let lowercase = heading.to_lowercase();
     let mut hint = UnitHint::Absent;
@@ -131,7 +207,7 @@ pub(super) fn unit(heading: &str) -> UnitHint {
         }
         hint = UnitHint::Clear(unit);
     }
-    hint
+    if hint == UnitHint::Absent && has_unknown_unit(heading) { UnitHint::Unclear } else { hint }
 }
 
 /// Selects what `--column` names, or else the only candidate of the highest rank. `noun` is what
@@ -157,6 +233,10 @@ pub(super) fn select(
         }
         None if candidates.len() == 1 => vec![0],
         None if best <= Some(Rank::Label) => Vec::new(),
+        // The caller rejects it, and says why.
+        None if best == Some(Rank::Statistic) => {
+            filter(&|_, rank| Some(rank) == best)[..1].to_vec()
+        }
         None if best == Some(Rank::Numeric) => filter(&|_, rank| rank >= Rank::Label),
         None => filter(&|_, rank| Some(rank) == best),
     };

@@ -8,8 +8,10 @@ use serde_json::{Map, Value};
 use super::{
     Options, SAMPLE_ROWS, cell_error,
     column::Column,
+    counts::CountColumns,
     failure::Marker,
     heading::{self, Rank},
+    limits,
     number::{is_number, trim},
     quote,
 };
@@ -30,7 +32,7 @@ pub(super) fn is_json(text: &str) -> bool {
 fn objects(text: &str) -> impl Iterator<Item = Result<(usize, Object), String>> {
     let lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty());
     lines.map(|(number, line)| {
-        serde_json::from_str(line).map(|object| (number, object)).map_err(|_| {
+        let object: Object = serde_json::from_str(line).map_err(|_| {
             let fix = match line.trim() {
                 line if line.starts_with("{:") => "Download /history again without format=edn",
                 line if line.starts_with('[') => "Convert the JSON array with `jq -c '.[]'`",
@@ -38,7 +40,9 @@ fn objects(text: &str) -> impl Iterator<Item = Result<(usize, Object), String>> 
                 _ => "Repair or delete the line",
             };
             cell_error(number, line, &format!("expected one JSON object per line. {fix}"))
-        })
+        })?;
+        limits::check_columns(number, object.len())?;
+        Ok((number, object))
     })
 }
 
@@ -46,10 +50,13 @@ pub(super) fn read(text: &str, options: Options<'_>) -> Result<Column, String> {
     let (_, first) = objects(text).next().transpose()?.unwrap_or_default();
     let has = |members: [&str; 3]| members.iter().all(|member| first.contains_key(*member));
     let mut column = Column { delimiter: b',', ..Column::default() };
-    if has(["metric", "type", "data"]) {
+    let is_k6 = has(["metric", "type", "data"]);
+    if !is_k6 && !has(["order_id", "type", "at_ns"]) {
+        members(text, options, &mut column)?;
+    } else if options.count_column.is_some() {
+        return Err("--count-column does not apply to this file. Omit --count-column".to_owned());
+    } else if is_k6 {
         k6(text, options.column, &mut column)?;
-    } else if !has(["order_id", "type", "at_ns"]) {
-        members(text, options.column, &mut column)?;
     } else if options.column.is_none() {
         history(text, &mut column)?;
     } else {
@@ -127,12 +134,14 @@ fn history(text: &str, column: &mut Column) -> Result<(), String> {
     Ok(())
 }
 
-fn members(text: &str, requested: Option<&str>, column: &mut Column) -> Result<(), String> {
+fn members(text: &str, options: Options<'_>, column: &mut Column) -> Result<(), String> {
     let mut numeric = BTreeMap::<String, bool>::new();
     for object in objects(text).take(SAMPLE_ROWS) {
-        for (name, value) in object?.1 {
+        let (line, object) = object?;
+        for (name, value) in object {
             *numeric.entry(name).or_default() |= is_number(&text_of(Some(&value)));
         }
+        limits::check_columns(line, numeric.len())?;
     }
     // JSON has many unrelated numbers, so only a name selects a member.
     let rank = |name, is_numeric| match heading::rank(name) {
@@ -140,14 +149,20 @@ fn members(text: &str, requested: Option<&str>, column: &mut Column) -> Result<(
         _ => Rank::Excluded,
     };
     let candidates: Vec<_> = numeric.iter().map(|(name, it)| (&**name, rank(name, *it))).collect();
-    let (name, _) = candidates[heading::select(&candidates, requested, "JSON field")?];
+    let index = heading::select(&candidates, options.column, "JSON field")?;
+    let names = Vec::from_iter(numeric.keys().map(String::as_str));
+    let name = names[index];
+    let counts = CountColumns::find(&names, |it| it != index, options)?;
     for object in objects(text) {
         let (line, object) = object?;
+        let count = counts.read(line, names.len(), |it| text_of(object.get(names[it])))?;
+        column.counts.extend(count.map(|count| (line, count)));
         column.push(line, text_of(object.get(name)));
         if is_failed(&object) {
             column.failed.push(line);
         }
     }
     (column.name, column.heading) = (quote(name), name.to_owned());
+    column.is_alone = names.len() == 1;
     Ok(())
 }

@@ -4,10 +4,12 @@
 //! This is a separate package so that `make binary` optimizes it, unlike the command that uses it.
 
 mod column;
+mod counts;
 mod encoding;
 mod failure;
 mod heading;
 mod json;
+mod limits;
 mod number;
 mod rows;
 mod table;
@@ -17,22 +19,18 @@ mod unit;
 
 use std::collections::BTreeMap;
 
-/// The size of the largest file that is read.
-pub const BYTES_MAX: usize = 32 << 20;
-const LINES_MAX: usize = 2_000_000;
-const TOO_LARGE_HINT: &str = "Keep only the heading and a random sample of the rows. To shrink k6 output, \
-                      filter it with `grep -E 'metric_name|http_req_duration'`";
+pub use self::limits::BYTES_MAX;
+
 /// The longest hold time: a day.
 const MILLIS_MAX: f64 = 86_400_000.0;
-/// Bounds the memory that the cells of one row take.
-const LINE_BYTES_MAX: usize = 1 << 20;
 /// How many rows are examined to find the delimiter, the heading and the column.
 const SAMPLE_ROWS: usize = 200;
 
-/// The values of `--column`, `--unit` and `--decimal-mark`.
+/// The values of `--column`, `--count-column`, `--unit` and `--decimal-mark`.
 #[derive(Debug, Default, Clone, Copy)]
 pub struct Options<'a> {
     pub column: Option<&'a str>,
+    pub count_column: Option<&'a str>,
     pub unit: Option<&'a str>,
     pub decimal_mark: Option<char>,
 }
@@ -44,12 +42,12 @@ pub struct HoldTimes {
     pub millis: Vec<f64>,
     pub sorted: Vec<f64>,
     pub median: f64,
+    /// The number of rows that have a hold time. With counts, each stands for several.
+    pub rows: usize,
     pub column: String,
     /// The unit, and where it came from.
     pub unit: String,
     pub skipped: Skipped,
-    /// What may have been misread, and how to correct it.
-    pub warnings: Vec<String>,
 }
 
 /// The number of skipped rows, by reason.
@@ -80,13 +78,10 @@ impl Skipped {
 /// # Errors
 /// The file is too large, invalid or ambiguous.
 pub fn parse(bytes: &[u8], options: Options<'_>) -> Result<HoldTimes, String> {
-    if bytes.len() > BYTES_MAX {
-        return Err(format!("the file is larger than {} MiB. {TOO_LARGE_HINT}", BYTES_MAX >> 20));
-    }
+    limits::check_size(bytes)?;
+    encoding::reject_archives(bytes)?;
+    limits::check_lines(bytes)?;
     let text = encoding::decode(bytes)?;
-    if text.as_bytes().chunks_exact(LINE_BYTES_MAX).any(|chunk| !chunk.contains(&b'\n')) {
-        return Err("a line is longer than 1 MiB. Put each row on its own line".to_owned());
-    }
     let read = if json::is_json(&text) { json::read } else { table::read };
     read(&text, options)?.into_hold_times(options)
 }

@@ -4,11 +4,22 @@ use super::unit::Unit;
 
 const THOUSANDS_SEPARATORS: &str = ".,'’ \u{a0}\u{202f}\u{2009}";
 
+/// No duration is written in more bytes.
+const CELL_BYTES_MAX: usize = 100;
+
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Value {
     pub number: f64,
     pub unit: Option<Unit>,
     pub mark: Mark,
+}
+
+impl Value {
+    /// The number, in a file with this decimal mark.
+    pub fn resolve(self, decimal_mark: char) -> f64 {
+        let is_thousands = matches!(self.mark, Mark::Ambiguous(mark) if mark != decimal_mark);
+        if is_thousands { (self.number * 1e3).round() } else { self.number }
+    }
 }
 
 /// What a number shows of the file's decimal mark.
@@ -23,6 +34,7 @@ pub(super) enum Mark {
 /// Parses `12.5`, `1.25E+01`, `12.5 ms`, `1m30s`, `0:14:46` or `PT1.5S`.
 pub(super) fn parse(cell: &str) -> Option<Value> {
     match cell.as_bytes() {
+        long if long.len() > CELL_BYTES_MAX => None,
         [b'P', ..] => iso_8601(cell),
         [b'0'..=b'9' | b'.' | b',' | b'+' | b'-', ..] => with_units(cell).or_else(|| clock(cell)),
         _ => None,

@@ -6,6 +6,7 @@
 use super::{
     Options, SAMPLE_ROWS, cell_error,
     heading::{self, Rank},
+    limits::{COLUMNS_MAX, LINE_BYTES_MAX},
     number::{self, is_missing_value, is_number, trim},
     unit::Unit,
 };
@@ -14,15 +15,16 @@ use super::{
 pub(super) const DELIMITERS: [u8; 4] = [b'\t', b';', b'|', b','];
 /// The delimiter of a list with one value per line. Decoded text never contains it.
 pub(super) const NO_DELIMITER: u8 = 0;
-/// The sample ends after about this many cells, which bounds its memory.
+/// The sample ends after about this many cells or bytes, which bounds its memory and time.
 const SAMPLE_CELLS: usize = 100_000;
+const SAMPLE_BYTES: usize = LINE_BYTES_MAX;
 
 #[derive(Clone)]
 pub(super) struct Row<'a> {
     pub line: usize,
     /// The text of the row, without its line ending.
     pub raw: &'a str,
-    /// Without padding and outer quotes.
+    /// Without padding and outer quotes. A row that is too wide is cut one cell past the limit.
     pub cells: Vec<&'a str>,
 }
 
@@ -32,7 +34,7 @@ impl<'a> Row<'a> {
         self.cells.get(index).copied().unwrap_or_default()
     }
 
-    pub fn filled(&self) -> impl Iterator<Item = &str> {
+    pub fn filled(&self) -> impl Iterator<Item = &'a str> {
         self.cells.iter().copied().filter(|cell| !cell.is_empty())
     }
 
@@ -75,7 +77,9 @@ pub(super) fn for_each<'a>(
             line += 1;
         } else if (*byte == b'\n' || *byte == delimiter) && !is_quoted {
             let end = bytes.len() - tail.len() - 1;
-            row.cells.push(trim(&text[cell_start..end]));
+            if row.cells.len() <= COLUMNS_MAX {
+                row.cells.push(trim(&text[cell_start..end]));
+            }
             cell_start = end + 1;
             if *byte == b'\n' {
                 row.raw = &text[row_start..end];
@@ -97,11 +101,15 @@ pub(super) fn for_each<'a>(
 /// The first rows that are not blank. Errors are left to the pass over all rows.
 pub(super) fn sample(text: &str, delimiter: u8) -> Vec<Row<'_>> {
     let mut sample = Vec::new();
+    let mut cells = 0;
+    let mut bytes = 0;
     let _ = for_each(text, delimiter, |row| {
         if row.filled().next().is_some() && !row.cell(0).starts_with("sep=") {
+            cells += row.cells.len();
+            bytes += row.raw.len();
             sample.push(row.clone());
         }
-        Ok(sample.len() < SAMPLE_ROWS && sample.len() * row.cells.len() < SAMPLE_CELLS)
+        Ok(sample.len() < SAMPLE_ROWS && cells < SAMPLE_CELLS && bytes <= SAMPLE_BYTES)
     });
     sample
 }

@@ -2,10 +2,12 @@
 //! summary rows.
 
 use super::{
-    LINES_MAX, MILLIS_MAX, Options, TOO_LARGE_HINT, cell_error,
-    column::Column,
+    MILLIS_MAX, Options, cell_error,
+    column::{Column, SINGLE_HOLDS},
+    counts::CountColumns,
     failure::Marker,
     heading::{self, Rank, UnitHint},
+    limits,
     number::{self, is_missing_value, is_number},
     quote,
     rows::{self, DELIMITERS, NO_DELIMITER, Row},
@@ -17,13 +19,19 @@ const FIX_WIDTH: &str = "Use the same delimiter between all columns. Put quotes 
 const TOTALS: &[&str] = &["total", "totals", "subtotal", "summe", "gesamt", "gesamtergebnis"];
 const STATISTICS: &[&str] = &[
     "sum", "average", "avg", "mean", "median", "min", "minimum", "max", "maximum", "count",
-    "stddev", "p90", "p95", "p99",
+    "stddev",
 ];
 
 pub(super) fn read(text: &str, options: Options<'_>) -> Result<Column, String> {
     let delimiter = rows::delimiter(text, options)?;
     let sample = rows::sample(text, delimiter);
+    sample.iter().try_for_each(|row| limits::check_columns(row.line, row.cells.len()))?;
     let layout = Layout::detect(&sample, delimiter);
+    let names = Vec::from_iter((0..layout.columns()).map(|it| layout.name(it)));
+    if let Some(key) = names.iter().find(|name| heading::is_distribution_key(name)) {
+        let key = quote(key);
+        return Err(format!("the column {key} makes each row a statistic. {SINGLE_HOLDS}"));
+    }
     let value = layout.position("metric_value").or_else(|| layout.position("value"));
     // `--column value` reads the rows of all metrics.
     let metric = layout.position("metric_name").or_else(|| layout.position("metric"));
@@ -31,13 +39,13 @@ pub(super) fn read(text: &str, options: Options<'_>) -> Result<Column, String> {
     let index = metric.and(value).map_or_else(|| layout.select(options), Ok)?;
     let mut column = layout.column(index)?;
     let units = layout.unit_column(index);
-    let markers = Marker::among((0..layout.columns()).map(|it| (layout.name(it), it)));
+    let markers = Marker::among(names.iter().copied().zip(0..));
+    let counts =
+        CountColumns::find(&names, |it| it != index && !layout.is_row_number(it), options)?;
     let mut metrics = Vec::new();
     let mut statistics = 0;
     rows::for_each(text, delimiter, |row| {
-        if row.line > LINES_MAX {
-            return Err(format!("Locklab reads at most {LINES_MAX} lines. {TOO_LARGE_HINT}"));
-        }
+        limits::check_columns(row.line, row.cells.len())?;
         let cell = match units {
             Some(units) if row.cell(index).ends_with(char::is_numeric) => {
                 &[row.cell(index), row.cell(units)].concat()
@@ -61,18 +69,22 @@ pub(super) fn read(text: &str, options: Options<'_>) -> Result<Column, String> {
             None if matches!(label, Label::Statistic) => statistics += 1,
             None => statistics = 0,
         }
-        if markers.iter().any(|(marker, it)| marker.is_failure(row.cell(*it))) {
+        let count = counts.read(row.line, row.cells.len(), |it| row.cell(it))?;
+        column.counts.extend(count.map(|count| (row.line, count)));
+        let mut present = markers.iter().take_while(|(_, it)| *it < row.cells.len());
+        if present.any(|(marker, it)| marker.is_failure(row.cell(*it))) {
             column.failed.push(row.line);
         }
         column.cells.push((row.line, value.ok_or_else(|| cell.to_owned())));
         Ok(true)
     })?;
+    if statistics > 0 && statistics == column.cells.len() {
+        return Err(format!("every row is a statistic of many holds. {SINGLE_HOLDS}"));
+    }
     column.cells.truncate(column.cells.len() - statistics);
     column.skipped.add("summary", statistics);
     if metric.is_some() {
         column.keep_metric(&metrics, options.column.filter(|it| *it != layout.name(index)))?;
-    } else if layout.name(index) == "metric_value" && options.column.is_none() {
-        column.warnings.push("without a metric_name column, the rows may mix metrics".to_owned());
     }
     Ok(column)
 }
@@ -91,7 +103,7 @@ impl Label {
         let is_among = |words: &[&str]| words.iter().any(|it| word.eq_ignore_ascii_case(it));
         if is_among(TOTALS) {
             Self::Total
-        } else if is_among(STATISTICS) {
+        } else if is_among(STATISTICS) || heading::is_percentile(word) {
             Self::Statistic
         } else {
             Self::Sample
@@ -103,7 +115,9 @@ fn is_word(cell: &str) -> bool {
     let is_numeric = cell
         .trim_start_matches(['-', '−', '+', '.', '<', '>', '~', '$', '('])
         .starts_with(char::is_numeric);
-    !is_numeric && !is_missing_value(cell) && !is_number(cell)
+    // `99th pct` is a heading.
+    let is_value = is_numeric && !heading::is_statistic(cell);
+    !is_value && !is_missing_value(cell) && !is_number(cell)
 }
 
 fn is_unit(cell: &str) -> bool {
@@ -116,6 +130,10 @@ struct Layout<'a> {
     heading: Option<&'a Row<'a>>,
     /// The sample rows below the heading.
     body: &'a [Row<'a>],
+    /// Those of them that are neither comments nor totals.
+    records: Vec<&'a Row<'a>>,
+    /// The cells of the heading that are not empty.
+    headings: Vec<&'a str>,
     /// The line of the first row of full width with a number.
     first_data_line: usize,
     /// The most common number of cells in a row.
@@ -147,13 +165,18 @@ impl<'a> Layout<'a> {
         };
         let headings = above.iter().enumerate().filter(|(_, row)| is_heading(row));
         let heading = headings.max_by_key(|(_, row)| likelihood(row));
-        Self {
+        let layout = Self {
             delimiter,
             heading: heading.map(|(_, row)| row),
             body: &sample[heading.map_or(0, |(index, _)| index + 1)..],
+            records: Vec::new(),
+            headings: heading.iter().flat_map(|(_, row)| row.filled()).collect(),
             first_data_line: first_data.map_or(0, |index| sample[index].line),
             width,
-        }
+        };
+        let is_record =
+            |row: &&Row<'_>| !row.is_comment() && !matches!(layout.label(row), Label::Total);
+        Self { records: layout.body.iter().filter(is_record).collect(), ..layout }
     }
 
     fn name(&self, index: usize) -> &str {
@@ -185,14 +208,22 @@ impl<'a> Layout<'a> {
         index.map_err(|problem| format!("line {line}: {problem}"))
     }
 
+    /// The first values of a column.
+    fn sample_of(&self, index: usize) -> Vec<&str> {
+        self.records.iter().map(|row| row.cell(index)).filter(|it| !is_missing_value(it)).collect()
+    }
+
+    fn is_row_number(&self, index: usize) -> bool {
+        let cells = self.sample_of(index);
+        let counts_from = |first| cells.iter().zip(first..).all(|(it, n)| it.parse() == Ok(n));
+        cells.len() > 1 && (0..2).any(counts_from)
+    }
+
     /// A column that is named like a duration stays a candidate when its cells are empty or
     /// invalid, so that no other column takes its place.
     fn rank(&self, index: usize, options: Options<'_>) -> Rank {
         let name = self.name(index);
-        let rows = self.body.iter().filter(|row| !row.is_comment());
-        let rows = rows.filter(|row| !matches!(self.label(row), Label::Total));
-        let cells: Vec<_> =
-            rows.map(|row| row.cell(index)).filter(|it| !is_missing_value(it)).collect();
+        let cells = self.sample_of(index);
         let is_clock = |cell: &&str| cell.contains(':') && cell.split(':').all(is_number);
         // The times of day in a log ascend.
         let is_time_of_day = ["", "time", "timestamp", "zeit"].contains(&&*name.to_lowercase())
@@ -205,11 +236,11 @@ impl<'a> Layout<'a> {
             None => is_clock(cell),
         };
         let is_numeric = 2 * cells.iter().filter(is_duration).count() >= cells.len().max(1);
-        let counts_from = |first| cells.iter().zip(first..).all(|(it, n)| it.parse() == Ok(n));
         match heading::rank(name) {
             Rank::Label | Rank::Numeric if is_time_of_day || !is_numeric => Rank::Excluded,
             // Beside a column of values, `time_s` may count the seconds of a test.
-            Rank::Numeric | Rank::Unit if cells.len() > 1 && (0..2).any(counts_from) => Rank::Label,
+            Rank::Numeric | Rank::Unit if self.is_row_number(index) => Rank::Label,
+            Rank::Statistic if !is_numeric => Rank::Excluded,
             _ if !cells.is_empty() && cells.iter().all(|it| is_word(it)) => Rank::Excluded,
             rank => rank,
         }
@@ -232,6 +263,7 @@ impl<'a> Layout<'a> {
     /// A column with the unit of each row: beside the values, or named `unit`.
     fn unit_column(&self, values: usize) -> Option<usize> {
         let data = || self.body.iter().filter(|row| row.is_data());
+        let is_unit = |cell| is_unit(cell) || heading::has_damaged_unit(cell);
         let named = self.position("unit").filter(|it| data().any(|row| is_unit(row.cell(*it))));
         let is_beside = self.name(values + 1).is_empty()
             && data().next().is_some_and(|row| is_unit(row.cell(values + 1)));
@@ -256,7 +288,17 @@ impl<'a> Layout<'a> {
             name => quote(&name.replace("\"\"", "\"")),
         };
         let heading = name.to_owned();
-        Ok(Column { name: shown, heading, delimiter: self.delimiter, ..Column::default() })
+        let is_filled = |it: usize| {
+            !self.name(it).is_empty() || self.records.iter().any(|row| !row.cell(it).is_empty())
+        };
+        let is_alone = !(0..self.columns()).any(|it| it != index && is_filled(it));
+        Ok(Column {
+            name: shown,
+            heading,
+            is_alone,
+            delimiter: self.delimiter,
+            ..Column::default()
+        })
     }
 
     /// Whether a row is not data. Records in `column` why, and what the row says of the unit.
@@ -279,12 +321,15 @@ impl<'a> Layout<'a> {
             "units"
         } else if is_title || row.is_comment() || row.cell(0).starts_with("sep=") {
             let is_other_unit = |it| matches!(it, UnitHint::Clear(unit) if unit != Unit::Ms);
-            if row.filled().map(heading::unit).any(is_other_unit) {
+            if row
+                .filled()
+                .any(|it| is_other_unit(heading::unit(it)) || heading::has_damaged_unit(it))
+            {
                 let problem = "this line mentions a time unit that may not apply to the hold times";
                 column.unit_note = Some(cell_error(row.line, raw, problem));
             }
             "title or comment"
-        } else if self.heading.is_some_and(|heading| heading.filled().eq(row.filled())) {
+        } else if self.headings.iter().copied().eq(row.filled()) {
             "repeated heading"
         } else if is_count || is_note || row.filled().all(is_rule) {
             "title or comment"

@@ -1,13 +1,16 @@
 //! Tests of the hold time parser: formats, encodings, ambiguous input and size limits.
 
-use super::*;
+use super::{
+    limits::{COLUMNS_MAX, LINE_BYTES_MAX, LINES_MAX},
+    *,
+};
 
 fn read(text: &str) -> Result<HoldTimes, String> {
     parse(text.as_bytes(), Options::default())
 }
 
 fn read_with(text: &str, column: Option<&str>, unit: Option<&str>) -> Result<HoldTimes, String> {
-    parse(text.as_bytes(), Options { column, unit, decimal_mark: None })
+    parse(text.as_bytes(), Options { column, unit, ..Options::default() })
 }
 
 /// Each has the hold times 12.5 ms, 0.75 ms and 1,900 ms.
@@ -36,9 +39,13 @@ const EQUIVALENT: &[&str] = &[
     "12.5;ms\n750;us\n1.9;s\n",
     "label,hold,ok\nGet total,12.5,y\nb,0.75,y\nc,1900,y\nGrand total,1913.25,y\n",
     "threshold,duration\n5,12.5\n5,0.75\n5,1900\n",
-    "held,hold_count,duration\nyes,1,12.5\nno,2,0.75\nyes,3,1900\n",
+    "held,retry_count,duration\nyes,4,12.5\nno,2,0.75\nyes,3,1900\n",
     "Time,hold\n10:00,NaN\n10:01,12.5 ms\n10:02,750 µs\n10:03,#N/A\n10:04,1.90 s\n",
-    "Time,\"{job=\"\"shop\"\"}\"\n1797919550000,12.5\n1797919551000,0.75\n1797919552000,1900\n",
+    "Time,\"hold{job=\"\"shop\"\"}\"\n1797919550000,12.5\n1797919551000,0.75\n1797919552000,1900\n",
+    "anything,\n12.5,\n0.75,\n1900,\n",
+    "n,hold_ms,SampleCount\n1,12.5,1\n2,0.75,1\n3,1900,1\n",
+    "avg_hold_ms,duration_ms\n9,12.5\n9,0.75\n9,1900\n",
+    "hold_ms,outcome\n12.5,error\n0.75,sold\n1900,timeout\n",
     "Zeit;Haltezeit\n05:00:00;12,5\n05:00:01;0,75\n05:00:02;1.900,00\n",
     "sep=;\nid;hold\n1;12,5\n;\n2;0,75\n3;1900\n",
     "work\thold\n1\t12,5\n2\t0,75\n3\t1900\n",
@@ -116,58 +123,102 @@ fn clock_and_iso_8601_durations_are_read() {
 }
 
 #[test]
-fn files_that_earlier_versions_read_are_still_read() {
-    let mut files = [
-        "12.5\n6.741\n250\n",
-        "\"hold\"\r\n\"12.5 ms\"\r\n\"6.741 ms\"\r\n\"250 ms\"\r\n",
-        "Time,hold\n2026-12-22 05:00:00,12.5 ms\n2026-12-22 05:00:01,6.741 ms\n,250 ms\n",
-        "Zeit;Haltezeit\n05:00:00;12,5\n05:00:01;6,741\n05:00:02;250\n",
-        "Time,value\n05:00:00,12.5\n05:00:01,6.741\n05:00:02,250\n",
-        "timestamp,metric_value\n1797919550,12.5\n1797919551,6.741\n1797919552,250\n",
-        "work\thold\n1\t12,5\n2\t6,741\n3\t250\n",
-        "errors,x\n0,12.5\n0,6.741\n0,250\n",
-        "holder,holder_time\n7,12.5\n3,6.741\n5,250\n",
-        "wait,lockhold\n7,12.5\n3,6.741\n5,250\n",
-        "a,12.5\nb,6.741\nc,250\n",
-    ]
-    .map(String::from)
-    .to_vec();
-    for name in ["latency_us_east", "hold_start", "holder_time", "count", "timeout", "start_to_end"]
-    {
-        files.push(format!("{name}\n12.5\n6.741\n250\n"));
-        files.push(format!("name,{name}\na,12.5\nb,6.741\nc,250\n"));
+fn a_column_that_no_heading_identifies_needs_the_flag() {
+    for (heading, label, column) in [
+        ("result,user\n", "ok", "\"user\""),
+        ("Time,value\n", "2026-12-22 05:00:00", "\"value\""),
+        ("timestamp,metric_value\n", "1797919550", "\"metric_value\""),
+        ("job,timeout_ms\n", "a", "\"timeout_ms\""),
+        ("town,households\n", "a", "\"households\""),
+        ("metric_name,metric_value\n", "vus", "\"vus\""),
+        ("", "a", "2"),
+    ] {
+        let text = format!("{heading}{label},12\n{label},7\n");
+        let error = read(&text).unwrap_err();
+        assert!(error.contains(&format!("pass `--column {column}`")), "{text:?}: {error}");
+        let named = read_with(&text, Some(column.trim_matches('"')), None);
+        assert_eq!(named.unwrap().millis, [12.0, 7.0], "{text:?}");
     }
-    for text in files {
-        let marked = format!("\u{feff}{text}");
-        let little: Vec<u8> = marked.encode_utf16().flat_map(u16::to_le_bytes).collect();
-        let big: Vec<u8> = marked.encode_utf16().flat_map(u16::to_be_bytes).collect();
-        for file in [text.as_bytes(), marked.as_bytes(), &little, &big] {
-            let millis = parse(file, Options::default()).map(|read| read.millis);
-            assert_eq!(millis, Ok(vec![12.5, 6.741, 250.0]), "{text:?}");
-        }
-    }
-    let mixed = read("12ms\n250us\n\n 2s \n7\n12.5\r\n1.5 ms\n").unwrap();
-    assert_eq!(mixed.millis, [12.0, 0.25, 2_000.0, 7.0, 12.5, 1.5]);
-    assert_eq!(read("a;1.5\nb;2,5\n").unwrap().millis, [1.5, 2.5]);
 }
 
 #[test]
-fn doubtful_files_are_read_with_a_warning() {
-    for (text, millis, warning) in [
-        ("12\n7.125\n9\n", &[12.0, 7.125, 9.0][..], "pass `--decimal-mark comma`"),
-        ("a;12\nb;7,125\n", &[12.0, 7.125], "pass `--decimal-mark point`"),
-        ("10\n20\n30\n60\n", &[10.0, 20.0, 30.0, 60.0], "the sum of all others"),
-        ("item,price\na,12\nb,7\n", &[12.0, 7.0], "guessed \"price\""),
-        ("households\n12\n7\n", &[12.0, 7.0], "guessed \"households\""),
-        ("job,timeout_ms\na,12\nb,7\n", &[12.0, 7.0], "guessed \"timeout_ms\""),
-        ("metric_name,metric_value\nvus,12\n", &[12.0], "guessed \"vus\""),
-    ] {
-        let read = read(text).unwrap();
-        assert_eq!(read.millis, millis);
-        assert!(matches!(&read.warnings[..], [it] if it.contains(warning)), "{read:?}");
+fn cells_may_differ_in_their_units_and_marks() {
+    let mixed = read("12ms\n250us\n\n 2s \n7\n12.5\r\n1.5 ms\n").unwrap();
+    assert_eq!(mixed.millis, [12.0, 0.25, 2_000.0, 7.0, 12.5, 1.5]);
+    assert_eq!(read("job;hold\na;1.5\nb;2,5\n").unwrap().millis, [1.5, 2.5]);
+}
+
+#[test]
+fn a_damaged_micro_sign_needs_the_flag() {
+    for sign in ["?", "??", "\u{fffd}", "Âµ", "Î¼", "ï¿½", "æ", "_", "&micro;"] {
+        for text in [
+            format!("hold ({sign}s)\n12\n"),
+            format!("id,hold_{sign}s\n1,12\n"),
+            format!("id,Duration [{sign}sec]\n1,12\n"),
+            format!("# times in {sign}s\nid,hold\n1,12\n"),
+            format!("{{\"hold {sign}s\":12}}\n"),
+        ] {
+            let error = read(&text).expect_err(&text);
+            assert!(error.contains("Set --unit"), "{text:?}: {error}");
+            assert_eq!(read_with(&text, None, Some("us")).unwrap().millis, [0.012], "{text:?}");
+        }
     }
-    let mixed = read("timestamp,metric_value\n1797919550,2\n").unwrap();
-    assert!(mixed.warnings.iter().any(|it| it.contains("may mix metrics")), "{mixed:?}");
+    for text in ["hold,unit\n12,?s\n", "hold\n12 ?s\n", "hold (сек)\n12\n"] {
+        assert!(read(text).is_err(), "{text:?}");
+    }
+}
+
+#[test]
+fn statistics_are_rejected_even_if_selected() {
+    let headings = "avg(lock.hold.duration) ms|Average|meanHoldMs|hold_p99_ms|p(95)|99th pct|\
+                    90% Line|hold_seconds_sum|Max hold|min_hold_ms|histogram_quantile(0.99; hold)";
+    for heading in headings.split('|') {
+        for (text, column) in [
+            (format!("\"{heading}\"\n12\n7\n"), None),
+            (format!("Time,\"{heading}\"\n1799000000000,12\n1799000005000,7\n"), None),
+            (format!("a,\"{heading}\"\n3,12\n9,7\n"), Some("2")),
+            (format!("{{\"{heading}\":12,\"user\":7}}\n"), None),
+        ] {
+            let error = read_with(&text, column, None).expect_err(&text);
+            assert!(error.contains("each single hold"), "{text:?}: {error}");
+        }
+    }
+    for text in [
+        "percentile,hold_ms\n50,12\n99,80\n",
+        "stat,hold_ms\np50,12\np99,80\nmax,95\n",
+        "label,count,avg_ms,p99_ms\nbuy,900,12,80\n",
+    ] {
+        assert!(read(text).unwrap_err().contains("each single hold"), "{text:?}");
+    }
+}
+
+#[test]
+fn a_count_column_is_a_weight_only_if_the_flag_says_so() {
+    let read_counted = |text: &str, count_column| {
+        parse(text.as_bytes(), Options { count_column: Some(count_column), ..Options::default() })
+    };
+    for name in ["count", "COUNT(*)", "n", "Frequency", "doc_count", "holds", "Count of id"] {
+        for text in [
+            format!("duration_ms,{name}\n10,3\n99,0\n305,1\n"),
+            [(10, 3), (99, 0), (305, 1)]
+                .map(|(ms, count)| format!("{{\"duration_ms\":{ms},\"{name}\":{count}}}\n"))
+                .concat(),
+        ] {
+            let error = read(&text).expect_err(&text);
+            assert!(error.contains(&format!("`--count-column \"{name}\"`")), "{error}");
+            assert_eq!(read_counted(&text, name).unwrap().millis, [10.0, 10.0, 10.0, 305.0]);
+            assert_eq!(read_counted(&text, "none").unwrap().millis, [10.0, 99.0, 305.0]);
+        }
+    }
+    let grouped = read_counted("hold,count\n10,\"9,900\"\n300,100\nTotal,10000\n", "2").unwrap();
+    assert_eq!((grouped.millis.len(), grouped.rows, grouped.median), (10_000, 2, 10.0));
+    for (count, cause) in
+        [("", "a whole number"), ("2.5", "a whole number"), ("2000001", "limit of 2000000")]
+    {
+        let error = read_counted(&format!("hold,count\n10,{count}\n"), "count").unwrap_err();
+        assert!(error.contains(cause), "{count}: {error}");
+    }
+    assert!(read_counted("hold\n10\n", "n").unwrap_err().contains("--count-column NAME"));
 }
 
 #[test]
@@ -176,14 +227,18 @@ fn a_named_or_obvious_column_is_no_guess() {
         ("id,price\n1,12\n", Some("price")),
         ("id,lock_hold\n1,12\n", None),
         ("job,checkout\na,12 ms\n", None),
-        ("12\n7\n", None),
+        ("12\n", None),
+        ("households\n12\n", None),
+        ("latency_us_east\n12\n", None),
+        ("holder,holder_time\n7,12\n", None),
+        ("wait,lockhold\n7,12\n", None),
     ] {
-        assert_eq!(read_with(text, column, None).unwrap().warnings, [""; 0], "{text}");
+        assert_eq!(read_with(text, column, None).unwrap().millis, [12.0], "{text}");
     }
 }
 
 #[test]
-fn many_failed_rows_get_a_warning() {
+fn many_failed_requests_are_rejected() {
     let point = |metric: &str, is_expected: bool| {
         let data = format!(r#"{{"value":9,"tags":{{"expected_response":"{is_expected}"}}}}"#);
         format!(r#"{{"metric":"{metric}","type":"Point","data":{data}}}"#) + "\n"
@@ -198,18 +253,17 @@ fn many_failed_rows_get_a_warning() {
         "{\"took\":12,\"ok\":true}\n{\"took\":3,\"ok\":false}\n",
         &k6.map(|(metric, is_expected)| point(metric, is_expected)).concat(),
     ] {
-        let warnings = read(text).unwrap().warnings;
-        assert!(matches!(&warnings[..], [it] if it.contains("1 of 2 rows as failed")), "{text}");
+        assert!(read(text).unwrap_err().contains("1 of 2 requests as failed"), "{text}");
     }
     let rare = format!("elapsed,success\n{}3,false\n", "12,true\n".repeat(30));
-    assert_eq!(read(&rare).unwrap().warnings, [""; 0]);
+    assert_eq!(read(&rare).unwrap().millis.len(), 31);
 }
 
 #[test]
 fn a_flag_settles_the_decimal_mark() {
     let read = |text: &str, mark| {
         let options = Options { decimal_mark: Some(mark), ..Options::default() };
-        parse(text.as_bytes(), options).map(|read| (read.millis, read.warnings))
+        parse(text.as_bytes(), options).map(|read| read.millis)
     };
     for (text, mark, millis) in [
         ("850\n1,234\n", '.', [850.0, 1_234.0]),
@@ -218,7 +272,7 @@ fn a_flag_settles_the_decimal_mark() {
         ("850\n1.234\n", ',', [850.0, 1_234.0]),
         ("1,12\n2,30\n", ',', [1.12, 2.3]),
     ] {
-        assert_eq!(read(text, mark), Ok((millis.to_vec(), Vec::new())), "{text:?} with {mark}");
+        assert_eq!(read(text, mark), Ok(millis.to_vec()), "{text:?} with {mark}");
     }
     assert!(read("1.234\n12.5\n", ',').unwrap_err().contains("line 2 contradicts --decimal-mark"));
 }
@@ -265,6 +319,9 @@ fn invalid_and_ambiguous_files_are_rejected_with_the_cause() {
         ("12,200,512\n9,200,512\n", "one number or several columns"),
         ("id hold\n1 120\n2 130\n", "line 2 (\"1 120\"): a space in this line could be"),
         ("850\n1,234\n", "line 2 (\"1,234\"): this number is ambiguous. If the comma"),
+        ("12\n7.125\n9\n", "pass `--decimal-mark comma`"),
+        ("id;hold\na;12\nb;7,125\n", "pass `--decimal-mark point`"),
+        ("10\n20\n30\n60\n", "the sum of all others. If it is a total, delete it"),
         ("1.234\n2,345\n3.456\n", "line 2 (\"2,345\"): this number is ambiguous"),
         ("id;hold\n1;1.234\n", "If this is a decimal, pass `--decimal-mark point`"),
         ("hold\n1.5\n2,5\n", "line 3 has a decimal comma, but line 2 a point"),
@@ -376,8 +433,22 @@ fn size_is_bounded() {
     // Half as long once decoded: the limit must apply before, or a truncated file would be read.
     let utf16 = b"1\0".repeat(BYTES_MAX / 2 + 1);
     assert!(parse(&utf16, Options::default()).unwrap_err().contains("32 MiB"));
-    assert!(read(&("\n".repeat(LINES_MAX) + "1")).unwrap_err().contains("at most 2000000 lines"));
-    assert!(read(&",".repeat(LINE_BYTES_MAX + 1)).unwrap_err().contains("longer than 1 MiB"));
+    assert!(read(&("\n".repeat(LINES_MAX) + "1")).unwrap_err().contains("limit of 2000000 lines"));
+    assert!(
+        read(&",".repeat(LINE_BYTES_MAX + 1))
+            .unwrap_err()
+            .contains("line 1 is longer than the limit of 1 MiB")
+    );
+    assert!(read(&"{}\r".repeat(LINES_MAX + 1)).unwrap_err().contains("limit of 2000000 lines"));
+    let table =
+        |columns: usize| "c,".repeat(columns - 1) + "hold\n" + &"7,".repeat(columns - 1) + "9\n";
+    let fields = Vec::from_iter((0..=COLUMNS_MAX).map(|it| format!("\"c{it}\":7")));
+    for wide in [table(COLUMNS_MAX + 1), format!("{{{}}}", fields.join(","))] {
+        assert!(
+            read(&wide).unwrap_err().contains("line 1 has more than the limit of 16384 columns")
+        );
+    }
+    assert_eq!(read(&table(COLUMNS_MAX)).unwrap().millis, [9.0]);
     // A million rows fit below a heading.
     assert_eq!(read(&format!("{}7\n", "\n".repeat(1_000_000))).unwrap().millis, [7.0]);
 }

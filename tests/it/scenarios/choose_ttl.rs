@@ -184,7 +184,7 @@ fn hold_times_are_read_from_a_file_or_pipe() {
     }
 }
 
-/// What cannot be said is not said: too few samples for the risk, holds too long to be tried out.
+/// What cannot be said is not said: there are too few samples for the risk.
 #[test]
 fn insufficient_data_is_reported_as_unknown() {
     let (code, few) = report(&["--holds", "-", "--purchases", "20"], "12ms\n15ms\n9ms\n");
@@ -195,12 +195,18 @@ fn insufficient_data_is_reported_as_unknown() {
     };
     assert_eq!(met, "unknown");
     assert!(detail.contains("Too few samples (3). Collect at least 2995"), "{detail}");
-    let (code, long) = report(&["--holds", "-", "--risk", "0.5"], &"90s\n".repeat(10));
-    assert_eq!(code, 2, "{long:#}");
-    let [(met, detail)] = observations(&long["parts"][2], "a TTL below the p50")[..] else {
-        panic!("{long:#}")
-    };
-    assert!(met == "unknown" && detail.contains("1s"), "{detail}");
+}
+
+/// No TTL below the median can be tried with either.
+#[test]
+fn a_skipped_self_test_does_not_decide_the_result() {
+    for hold in ["90s\n", "100us\n"] {
+        let flags = ["--holds=-", "--risk=0.5", "--purchases=20"];
+        let (code, report) = measured(&flags, &hold.repeat(10));
+        assert_eq!(code, 0, "{report:#}");
+        assert!(report["answer"].as_str().unwrap().starts_with("Recommended TTL: "), "{report:#}");
+        assert_eq!(observations(&report["parts"][2], "a TTL below the p50"), []);
+    }
 }
 
 /// The holds are too long to be tried out, which keeps this quick.
@@ -242,7 +248,7 @@ fn the_verdict_states_column_unit_and_median() {
             "took\n2,500\n",
             "Unit: s (from --unit). Median: 2.5 s.",
         ),
-        (&[], "10s\n20s\n30s\n60s\n", "Median: 25 s. Warning: the last value is the sum"),
+        (&["--count-column", "n"], "hold,n\n10s,5\n20s,1\n60s,1\n", "Median: 10 s."),
     ] {
         let output = run(&[&["--holds", "-", "--quiet"], flags].concat(), input);
         let stdout = text(&output.stdout);

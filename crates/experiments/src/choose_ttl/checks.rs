@@ -247,8 +247,6 @@ pub fn trials(samples: &Samples, candidates: &[Candidate], part: &mut Part) {
     let claim = "a TTL violation is recorded if and only if the purchase exceeds its TTL";
     if all > 0 {
         part.check(claim, format!("{wrong} of {all} purchases were misreported"), wrong == 0);
-    } else {
-        part.unknown(claim, "no TTL was tested, because the hold times are too long");
     }
     control(samples, part, candidates.first());
     let from = if samples.are_given {
@@ -293,28 +291,22 @@ fn compare(samples: &Samples, (label, ttl, trial): &Candidate, part: &mut Part) 
     row
 }
 
-/// The control: a TTL that is too short must be seen to be exceeded.
+/// The control: a TTL that is too short must be seen to be exceeded. It tests Locklab, and not the
+/// user's samples, so it is left out where their hold times are too long or too short for it.
 fn control(samples: &Samples, part: &mut Part, candidate: Option<&Candidate>) {
     let claim =
         "control: a TTL below the p50 hold time causes TTL violations, and Locklab detects them";
-    let reason = match candidate {
-        Some((_, ttl, _)) if millis(*ttl) >= samples.quantile(0.5) => {
-            format!("the minimum TTL, {ttl:?}, is not below the p50 hold time")
-        }
-        Some((_, ttl, Some(trial))) => {
-            let violated = trial.violated();
-            let observed = format!(
-                "{violated} of {} purchases exceeded a TTL of {ttl:?}",
-                trial.purchases.len()
-            );
-            if violated > 0 {
-                return part.check(claim, observed, true);
-            }
-            format!("{observed}. Raise --purchases")
-        }
-        _ => format!("not tested: the TTL is not below {WORK_CAP:?}, the cap on simulated work"),
-    };
-    part.unknown(claim, reason);
+    let Some((_, ttl, Some(trial))) = candidate else { return };
+    if millis(*ttl) >= samples.quantile(0.5) {
+        return;
+    }
+    let violated = trial.violated();
+    let observed =
+        format!("{violated} of {} purchases exceeded a TTL of {ttl:?}", trial.purchases.len());
+    match violated {
+        0 => part.unknown(claim, format!("{observed}. Raise --purchases")),
+        _ => part.check(claim, observed, true),
+    }
 }
 
 /// The range of probabilities with which a TTL may be exceeded here. At least, the work alone takes

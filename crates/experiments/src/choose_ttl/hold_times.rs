@@ -30,8 +30,9 @@ pub async fn load(config: &Config, path: &Path) -> Result<HoldTimes, ScenarioErr
     // Read on a blocking thread: the input may never end, and a signal must still stop the process.
     let read = task::spawn_blocking(move || {
         let column = format.column.as_deref();
+        let count_column = format.count_column.as_deref();
         let unit = format.unit.as_deref();
-        read(&path, Options { column, unit, decimal_mark: format.decimal_mark })
+        read(&path, Options { column, count_column, unit, decimal_mark: format.decimal_mark })
     });
     let read = config.stop.run_until_cancelled(read).await;
     let read = read.ok_or_else(|| ScenarioError::NotMeasured(STOPPED.to_owned()))?;
@@ -39,8 +40,8 @@ pub async fn load(config: &Config, path: &Path) -> Result<HoldTimes, ScenarioErr
 }
 
 /// How the file was read.
-pub fn input_table(HoldTimes { millis, column, unit, skipped, .. }: &HoldTimes) -> Table {
-    let row = vec![column.clone(), unit.clone(), millis.len().to_string(), skipped.describe()];
+pub fn input_table(HoldTimes { rows, column, unit, skipped, .. }: &HoldTimes) -> Table {
+    let row = vec![column.clone(), unit.clone(), rows.to_string(), skipped.describe()];
     Table::new("Input", &["column", "unit", "rows read", "rows skipped"], vec![row])
 }
 
