@@ -26,6 +26,9 @@ pub struct Table {
     /// Whether a terminal does not show it: there is a summary, and pages have the rest.
     #[serde(skip)]
     pub is_detail: bool,
+    /// How many of the first columns identify a row together.
+    #[serde(skip)]
+    pub keys: usize,
     /// The column headers, with units.
     pub columns: Vec<String>,
     /// The rows. Each has a cell for each column.
@@ -37,11 +40,17 @@ impl Table {
     #[must_use]
     pub fn new(title: impl Into<String>, columns: &[&str], rows: Vec<Vec<String>>) -> Self {
         let columns = columns.iter().map(|column| (*column).to_owned()).collect();
-        Self { title: title.into(), is_detail: false, columns, rows }
+        Self { title: title.into(), is_detail: false, keys: 1, columns, rows }
+    }
+
+    /// The same table, in which it takes the first `keys` columns to identify a row.
+    #[must_use]
+    pub fn with_keys(self, keys: usize) -> Self {
+        Self { keys, ..self }
     }
 }
 
-/// Columns that do not fit are written below the others, again with the names of the rows.
+/// Columns that do not fit are written below the others, again with the key columns.
 /// A row is left out of the groups of columns in which it is empty.
 impl Display for Table {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -56,7 +65,7 @@ impl Display for Table {
             table.set_content_arrangement(ContentArrangement::Dynamic);
             table.set_width((width - INDENT) as u16);
             table.set_header(columns.iter().map(|&column| clean(&self.columns[column])));
-            for row in self.rows.iter().filter(|row| !is_empty_in_group(row, &columns)) {
+            for row in self.rows.iter().filter(|row| !self.is_empty_in_group(row, &columns)) {
                 let cell =
                     |&column: &usize| row.get(column).map_or_else(String::new, |it| clean(it));
                 table.add_row(columns.iter().map(cell));
@@ -81,26 +90,29 @@ impl Display for Table {
 }
 
 impl Table {
-    /// Divides the columns into groups that fit, each beginning with the names of the rows.
+    /// Divides the columns into groups that fit, each beginning with the key columns.
     fn column_groups(&self, line: usize) -> Vec<Vec<usize>> {
         let width = |column: usize| match column > 0 && self.cell_width(column) > PHRASE_MAX {
             true => WORD_MAX + GAP,
             false => self.word_width(column) + GAP,
         };
+        let shown = (0..self.columns.len()).filter(|it| self.is_shown(*it));
+        let (keys, others): (Vec<usize>, Vec<usize>) = shown.partition(|it| *it < self.keys);
+        let keys_width: usize = keys.iter().copied().map(width).sum();
         let mut column_groups: Vec<Vec<usize>> = Vec::new();
         let mut room = 0;
-        for column in (1..self.columns.len()).filter(|it| self.is_shown(*it)) {
+        for column in others {
             match column_groups.last_mut().filter(|_| room >= width(column)) {
                 Some(group) => group.push(column),
                 None => {
-                    column_groups.push(vec![0, column]);
-                    room = line.saturating_sub(INDENT + width(0));
+                    column_groups.push([&keys[..], &[column]].concat());
+                    room = line.saturating_sub(INDENT + keys_width);
                 }
             }
             room = room.saturating_sub(width(column));
         }
         if column_groups.is_empty() && !self.columns.is_empty() {
-            column_groups.push(vec![0]);
+            column_groups.push(keys);
         }
         column_groups
     }
@@ -117,7 +129,11 @@ impl Table {
             group.iter().map(figure).zip(&words).map(|(figure, word)| figure.max(*word)),
         );
         let fits = INDENT + whole.iter().map(|width| width + GAP).sum::<usize>() <= line;
-        if fits && whole != words { whole } else { vec![words[0].min(line / 3)] }
+        if fits && whole != words {
+            whole
+        } else {
+            words.iter().take(self.keys).map(|width| (*width).min(line / 3)).collect()
+        }
     }
 
     /// The width of a column's longest cell.
@@ -145,12 +161,12 @@ impl Table {
         cells.peek().is_some()
             && cells.all(|it| it.starts_with(|c: char| c.is_ascii_digit() || "–-?".contains(c)))
     }
-}
 
-/// Whether a row has values, but none in this group of columns. Column 0 is its name.
-fn is_empty_in_group(row: &[String], group: &[usize]) -> bool {
-    let mut filled = (1..row.len()).filter(|&column| !row[column].is_empty()).peekable();
-    filled.peek().is_some() && !filled.any(|column| group.contains(&column))
+    /// Whether a row has values besides its keys, but none in this group of columns.
+    fn is_empty_in_group(&self, row: &[String], group: &[usize]) -> bool {
+        let mut filled = (self.keys..row.len()).filter(|&it| !row[it].is_empty()).peekable();
+        filled.peek().is_some() && !filled.any(|column| group.contains(&column))
+    }
 }
 
 /// Replaces control characters, which could move the cursor of a terminal.
@@ -167,6 +183,7 @@ mod tests {
         Table {
             title: "a table".to_owned(),
             is_detail: false,
+            keys: 1,
             columns: (0..columns).map(|column| format!("{head}{column}")).collect(),
             rows: vec![vec![cell.to_owned(); columns]; 3],
         }
@@ -240,6 +257,24 @@ mod tests {
         let columns = Vec::from_iter(columns.split('|'));
         let text = Table::new("", &columns, vec![row.map(str::to_owned).into()]).to_string();
         assert!(text.contains("contention") && text.contains(note), "{text}");
+    }
+
+    #[test]
+    fn every_group_of_columns_has_every_key() {
+        let columns = "strategy|retry|rate|sold/s|failed|contention|p50 ms|p99 ms";
+        let row = |rate, p99| {
+            let row = format!("postgres-optimistic|decorrelated|{rate}|9.75|0%|12%|7.12|{p99}");
+            row.split('|').map(str::to_owned).collect()
+        };
+        let rows = vec![row("200", "31.5"), row("400", "2652")];
+        let table = Table::new("", &Vec::from_iter(columns.split('|')), rows).with_keys(3);
+        for width in [60, 80] {
+            let text = format!("{table:width$}");
+            assert!(text.matches("strategy").count() > 1, "{text}");
+            let line = text.lines().find(|line| line.contains("2652")).unwrap();
+            let keys = Vec::from_iter(line.split_whitespace().take(3));
+            assert_eq!(keys, ["postgres-optimistic", "decorrelated", "400"], "{text}");
+        }
     }
 
     #[test]

@@ -84,5 +84,11 @@ fn merged(table: &Table) -> Table {
             None => rows.push(row.clone()),
         }
     }
-    Table { title: table.title.clone(), is_detail: false, columns: table.columns.clone(), rows }
+    Table {
+        title: table.title.clone(),
+        is_detail: false,
+        keys: table.keys,
+        columns: table.columns.clone(),
+        rows,
+    }
 }
