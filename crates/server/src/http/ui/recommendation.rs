@@ -59,11 +59,14 @@ pub async fn which(State(app): State<Arc<App>>, RawQuery(query): RawQuery) -> Pa
                     (choices(&decision, question, chosen))
                     (unknown_answer(&query, question, chosen))
                 }
-                (inputs(&decision))
+                (inputs(&query, &decision))
             }
             div {
-                (card(&app, &decision))
-                (workers(&decision))
+                // Advice for a default would pass for advice on the rejected figure.
+                @if decision.inputs.iter().all(|input| input.error.is_none()) {
+                    (card(&app, &decision))
+                    (workers(&decision))
+                }
             }
         }
     };
@@ -108,7 +111,8 @@ fn unknown_answer(query: &[(String, String)], question: &Question, chosen: &Answ
 }
 
 /// A form for the figures that the advice depends on, if there are any.
-fn inputs(decision: &Decision) -> Markup {
+fn inputs(query: &[(String, String)], decision: &Decision) -> Markup {
+    let typed = |name: &str| query.iter().find(|(it, _)| it == name).map(|(_, text)| text);
     html! {
         @if !decision.inputs.is_empty() {
             form.workload action="/which" {
@@ -116,11 +120,11 @@ fn inputs(decision: &Decision) -> Markup {
                     input type="hidden" name=(question.name) value=(chosen.value);
                 }
                 @for input in &decision.inputs {
-                    label { (input.question) input name=(input.name) value=(input.value) required; }
+                    @let rejected = typed(input.name).filter(|_| input.error.is_some());
+                    @let value = rejected.unwrap_or(&input.value);
+                    label { (input.question) input name=(input.name) value=(value) required; }
                     @if let Some(error) = &input.error {
-                        p.wrong role="alert" {
-                            "Invalid value: " (error) ". Using " (input.value) "."
-                        }
+                        p.wrong role="alert" { "Invalid value: " (error) "." }
                     }
                 }
                 button type="submit" { "Update" }
