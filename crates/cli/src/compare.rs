@@ -6,6 +6,7 @@ use clap::{Arg, ArgMatches, Args, Command, parser::ValueSource, value_parser};
 use tokio::time::Duration;
 
 use super::{
+    flag_checks::is_typed,
     lock_flag::StrategyFilter,
     output::OutputArgs,
     parsers::{policy, positive_duration, processes, random, seed, ttl, work},
@@ -40,9 +41,10 @@ pub struct CompareArgs {
           default_values = StrategyId::names(), hide_default_value = true)]
     pub lock: Vec<StrategyId>,
 
-    /// Retry policies to measure with each strategy, separated by commas [default:
-    /// none,fixed,jitter,notify,fifo. With --rate or a list: notify, or jitter if the strategy has
-    /// no notifications]
+    /// Retry policies to measure with each strategy that retries, separated by commas [default:
+    /// none,fixed,jitter,notify,fifo, but without none after --wait. With --rate or a list: notify,
+    /// or jitter if the strategy has no notifications, but fixed after --base, and for a Redis lock
+    /// with --rate]
     #[arg(long, value_delimiter = ',', value_parser = policy(), default_value = POLICIES,
           hide_default_value = true)]
     pub retry: Vec<RetryPolicy>,
@@ -65,8 +67,9 @@ pub struct CompareArgs {
     #[arg(long, default_value = "2s", value_parser = ttl)]
     pub ttl: Duration,
 
-    /// Initial backoff between attempts to acquire the lock
-    #[arg(long, default_value = "5ms", value_parser = positive_duration)]
+    /// Initial backoff between attempts to acquire the lock [default: 5ms, but with --rate, fixed
+    /// polls every 100ms]
+    #[arg(long, default_value = "5ms", hide_default_value = true, value_parser = positive_duration)]
     pub base: Duration,
 
     /// Maximum backoff between retries. The default is at least --base
@@ -114,6 +117,8 @@ pub struct CompareOptions {
     pub sized_pools: Vec<&'static str>,
     /// Whether `--retry` was given.
     pub has_retry: bool,
+    /// Whether `--base` was given.
+    pub has_base: bool,
     /// Whether `--duration` was given.
     pub has_duration: bool,
 }
@@ -194,25 +199,32 @@ impl CompareOptions {
             max_retries: own.get_one("max-retries").copied(),
             holds: own.get_one("holds").cloned(),
             sized_pools: pools.into_iter().filter(|it| is_set(it.0)).map(|it| it.1).collect(),
-            has_retry: is_given(own, "retry"),
-            has_duration: is_given(own, "duration"),
+            has_retry: is_typed(own, "retry"),
+            has_base: is_typed(own, "base"),
+            has_duration: is_typed(own, "duration"),
         }
     }
 }
 
-fn is_given(matches: &ArgMatches, flag: &str) -> bool {
-    matches.value_source(flag) == Some(ValueSource::CommandLine)
-}
-
 /// The values of a flag on the command line, without its default.
 fn given<T: Copy + Send + Sync + 'static>(matches: &ArgMatches, flag: &str) -> Vec<T> {
-    let values = matches.get_many(flag).filter(|_| is_given(matches, flag));
+    let values = matches.get_many(flag).filter(|_| is_typed(matches, flag));
     values.into_iter().flatten().copied().collect()
 }
 
 /// Parses a rate, also as reports print it: `400/s`.
 fn rate(text: &str) -> Result<f64, String> {
-    let rate = text.strip_suffix("/s").unwrap_or(text).parse().ok();
+    let text = text.strip_suffix("/s").unwrap_or(text);
+    // Nobody pads a decimal rate to three digits, but many countries write 1500 as 1.500.
+    if let Some((whole, fraction)) = text.split_once('.')
+        && !whole.is_empty()
+        && !whole.starts_with('0')
+        && matches!(fraction.as_bytes(), [b'0'..=b'9', b'0'..=b'9', b'0'])
+    {
+        let decimal = text.trim_end_matches('0').trim_end_matches('.');
+        return Err(format!("the point is ambiguous. Write {whole}{fraction}, or {decimal}"));
+    }
+    let rate = text.parse().ok();
     rate.filter(|rate| RATES.contains(rate)).ok_or_else(|| {
         let (min, max) = RATES.into_inner();
         format!("expected purchases per second, from {min} to {max}, such as 400 or 100,200,400")

@@ -9,6 +9,7 @@ pub mod checks;
 mod handoff_latency;
 mod holds;
 pub mod load;
+mod policies;
 mod ranking;
 mod report;
 mod settings;
@@ -37,15 +38,7 @@ use super::{
 use locklab_cli::{CompareArgs, Config, each_once};
 use locklab_locks::wait::RetryPolicy;
 use locklab_report::{Part, Report};
-use locklab_shop::{
-    strategy::{Expected, server::Backend},
-    strategy_key::StrategyKey,
-};
-
-/// The end of an answer for which a Redis lock woke its waiters only by default.
-const POLLING_NOTE: &str = "Redis locks ran with retry=notify, which wakes the next client. Most \
-    libraries poll instead, and have a far higher p99. For the flags of yours, see \
-    docs/capacity.md#your-library.";
+use locklab_shop::strategy_key::StrategyKey;
 
 pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, ScenarioError> {
     let locks = config.strategies(&args.lock);
@@ -55,7 +48,8 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, Scenario
     let loads = sweep.as_ref().map_or_else(|| vec![load], |it| it.loads.clone());
     let has_own_policy = sweep.is_some() && !config.compare.has_retry;
     if let Some(sweep) = &sweep {
-        let cells = locks.len() * if has_own_policy { 1 } else { policies.len() };
+        let count = |lock| if has_own_policy { 1 } else { policies::listed(args, lock).len() };
+        let cells: usize = locks.iter().copied().map(count).sum();
         progress::announce(&sweep.estimate(cells as u32 * args.runs));
     }
     let longest = loads.iter().map(|it| it.duration).max().unwrap_or_default();
@@ -66,10 +60,10 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, Scenario
     for &lock in &locks {
         let mut part = Part::new(title(lock, &loads));
         let policies = match has_own_policy {
-            true => vec![sweep::waiting_policy(&harness, lock).await],
-            false => policies.clone(),
+            true => vec![policies::usual(&harness, lock).await],
+            false => policies::listed(args, lock),
         };
-        let claim = checks::guarantee(lock, &load, &policies).claim();
+        let claim = checks::guarantee(lock, &load, &policies).in_benchmark(lock.row()).claim();
         if harness.allows_ttl(lock, load.ttl, &mut part, claim) {
             cells.extend(policies.iter().map(|&policy| Cell { lock, policy }));
             let load = sweep.as_ref().map_or(load, |_| sweep::warm_up_load(load));
@@ -92,7 +86,7 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, Scenario
         }
         checks::judge_loads(&mut part, lock, &loads, &own);
         if sweep.is_none() {
-            report::figures(&mut part, &policies, &own);
+            report::figures(&mut part, &policies::listed(args, lock), &own);
         }
         part.evidence.extend(own.iter().map(|it| evidence(it, sweep.as_ref())));
         part.is_detail = true;
@@ -107,32 +101,20 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, Scenario
                 (answer, part, all.iter().filter_map(|it| it.retry).collect())
             }
             None => {
-                // Runs are pooled if the policy has no effect.
-                let mut ranked = cells.clone();
-                ranked
-                    .dedup_by(|one, other| one.lock == other.lock && !one.lock.row().heeds_retry());
-                let all = Series::all(&ranked, &loads, &samples, sized_pools);
+                let all = Series::all(&cells, &loads, &samples, sized_pools);
                 let ranking = Ranking::new(Axis::Concurrency, &all);
                 let part = report::side_by_side(&cells, &policies, &load, &samples, &ranking);
                 (report::answer(&ranking), part, policies.iter().map(|it| it.name()).collect())
             }
         };
-        if has_own_policy && cells.iter().any(is_notified_redis_lock) {
-            answer = answer.map(|it| format!("{it} {POLLING_NOTE}"));
+        if let Some(note) = policies::note(&cells, &load).filter(|_| has_own_policy) {
+            answer = answer.map(|it| format!("{it} {note}"));
         }
         part.tables.extend(settings::table(config, sweep.as_ref(), &recorded, &cells, &shown));
         report.answer = answer;
         report.parts.push(part);
     }
     Ok(report)
-}
-
-fn is_notified_redis_lock(cell: &Cell) -> bool {
-    let row = cell.lock.row();
-    let is_in_redis = matches!(row.backend, Backend::Redis | Backend::Redlock)
-        && row.expected != Expected::ExactOnOneServer
-        && cell.lock.own_backend().is_none();
-    cell.policy == RetryPolicy::Notify && row.has_lock() && is_in_redis
 }
 
 fn evidence(sample: &Sample, sweep: Option<&Sweep>) -> Value {
@@ -183,9 +165,9 @@ async fn measure(
     for (run, seed) in (1..).zip(seeds) {
         cells.shuffle(&mut rng);
         for &(cell, (load, settings)) in &cells {
-            let name = match sweep {
-                Some(_) if !cell.lock.row().heeds_retry() => cell.lock.row().name.to_owned(),
-                _ => cell.name(),
+            let name = match cell.lock.row().heeds_retry() {
+                true => cell.name(),
+                false => cell.lock.row().name.to_owned(),
             };
             let name =
                 name + &sweep.map(|it| format!(" at {}", it.axis.words(load))).unwrap_or_default();

@@ -14,10 +14,9 @@ use self::buyer_names::{BuyerNames, name_buyers};
 use super::{
     Harness, Progress, RunContext, ScenarioError,
     harness::{
-        expected_result::{Guarantee, judge, run_until_conclusive},
+        expected_result::{Guarantee, judge, require_test, run_until_conclusive},
         output,
         race::{self, Race},
-        untested::{NO_OVERLAP, Tested},
     },
 };
 use locklab_cli::{Expect, OversellArgs};
@@ -58,9 +57,8 @@ pub async fn run(context: &RunContext, args: &OversellArgs) -> Result<Report, Sc
     }
     let settings = ("oversell", args.concurrency, Some(args.run.seed));
     let contention = Contention::default();
-    let tested = Tested::default();
     let show = async |harness: &Harness, lock, progress: &Progress| {
-        sell(harness, args, lock, progress, &contention, &tested).await
+        sell(harness, args, lock, progress, &contention).await
     };
     let mut report = context.run_per_strategy(settings, &locks, show).await?;
     if let Some(path) = &args.output {
@@ -80,7 +78,6 @@ pub async fn run(context: &RunContext, args: &OversellArgs) -> Result<Report, Sc
              purpose, add --expect={expect}."
         ));
     }
-    tested.disclose(&mut report, NO_OVERLAP);
     report.parts.push(comparison(&report.runs.0, &contention.into_inner(), locks.len()));
     Ok(report)
 }
@@ -103,7 +100,6 @@ async fn sell(
     lock: StrategyKey,
     progress: &Progress,
     contention: &Contention,
-    tested: &Tested,
 ) -> (Part, Vec<Run>) {
     let OversellArgs { stock: units, concurrency: buyers, processes, delay: work, ttl, .. } = *args;
     let retry = RetryOptions { policy: args.retry, ..RetryOptions::default() };
@@ -141,6 +137,7 @@ async fn sell(
         return (part, runs);
     }
     let mut timeline = None;
+    let mut is_tested = false;
     for number in 1..=args.run.runs {
         progress.set_message(format!("Racing {clients} with `{name}`, run {number}"));
         let seed = args.run.seed.wrapping_add(u64::from(number) - 1);
@@ -149,6 +146,7 @@ async fn sell(
         let mut contended = 0;
         let raced = run_until_conclusive(&race, guarantee, async |races| {
             let (purchases, final_state) = race.run(harness, seed, faults.as_slice()).await?;
+            let is_contended = args.skip_row_lock || race.is_contended(&purchases);
             let entries = purchases.entries;
             contended = purchases.contended;
             (names, drawn) = name_buyers(&entries, &final_state);
@@ -157,10 +155,10 @@ async fn sell(
                 "mistake": args.mistake, "buyers": names,
             });
             final_state.show(&mut part, conditions);
-            Ok((entries, final_state))
+            Ok((entries, is_contended, final_state))
         });
         let Some(raced) = harness.until_stopped(raced).await else { break };
-        let Some((races, entries, final_state)) = part.known(raced) else { continue };
+        let Some((races, entries, is_contended, final_state)) = part.known(raced) else { continue };
         if !args.run.report.quiet && !args.run.report.json {
             print_entries(&entries, &names);
         }
@@ -171,12 +169,13 @@ async fn sell(
         }
         let has_waiters = lock.has_waiters() && !args.skip_row_lock;
         contention.borrow_mut().push(has_waiters.then(|| contended as f64 / f64::from(buyers)));
-        tested.note_race(&race, &entries, contended);
+        is_tested |= is_contended;
         let run = final_state.run(entries);
         runs.push(Run { run: number, races, processes, retry: args.retry.name(), ..run });
     }
     if !runs.is_empty() {
         judge(&mut part, guarantee, &race, &runs);
+        require_test(&mut part, &race, is_tested);
     }
     if args.skip_row_lock {
         timeline = timeline.map(from_history::without_row_lock);

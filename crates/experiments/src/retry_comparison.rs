@@ -6,10 +6,11 @@ use tokio::time::Duration;
 use super::{
     Harness, Progress, ScenarioError,
     harness::{
-        expected_result::{Guarantee, judge, most_demanding_policy},
+        expected_result::{
+            Guarantee, judge, most_demanding_policy, require_test, run_until_conclusive,
+        },
         race::{self, Race},
         settings::Settings,
-        untested::{NO_OVERLAP, Tested},
     },
 };
 use locklab_cli::{Config, RetryArgs};
@@ -18,7 +19,7 @@ use locklab_locks::{
     wait::{RetryOptions, RetryPolicy},
 };
 use locklab_report::{
-    Part, Picture, Report, Run, RunEntry, counted,
+    CheckResult, Part, Picture, Report, Run, RunEntry, counted,
     picture::{Curve, Curves, Group},
     summary::Summary,
 };
@@ -36,50 +37,65 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioEr
     let seed = args.run.seed;
     let mut report = harness.report("retry", Some(seed)).await;
     let RetryArgs { concurrency, stock, ttl, .. } = *args;
+    let limit = match args.wait {
+        Some(wait) if args.max_retries == u32::MAX => format!("{wait:?} of waiting"),
+        _ => counted(args.max_retries.into(), "retry", "retries"),
+    };
     let mut part = Part::new(format!(
-        "{}: {}, {} in stock, up to {} each (TTL {ttl:?})",
+        "{}: {}, {} in stock, up to {limit} each (TTL {ttl:?})",
         lock.row().name,
         race::describe_clients(concurrency, args.processes, ["client", "clients"]),
         counted(stock, "unit", "units"),
-        counted(args.max_retries.into(), "retry", "retries")
     ));
     let raced = race(args, lock, most_demanding_policy(args.policies(), args.processes));
-    let guarantee = Guarantee::listed(&raced);
-    let tested = Tested::default();
+    let guarantee = Guarantee::listed(&raced).in_benchmark(lock.row());
+    // A strategy that ignores the retry policy would only rank the noise.
+    let heeds_retry = lock.row().heeds_retry();
+    let policies = Vec::from_iter(args.policies().take(if heeds_retry { usize::MAX } else { 1 }));
+    let mut is_tested = false;
     if harness.allows_ttl(lock, ttl, &mut part, guarantee.claim()) {
-        let rounds = u64::from(args.run.runs) * args.policies().count() as u64;
+        let rounds = u64::from(args.run.runs) * policies.len() as u64;
         let bar = Progress::bar(rounds, "Comparing retry policies");
         let settings = Settings::default();
         // All policies race in each run, so that a disturbance of the machine affects all.
         for number in 1..=args.run.runs {
-            for policy in args.policies() {
+            for &policy in &policies {
                 bar.set_message(format!("Measuring retry={}, run {number}", policy.name()));
                 let seed = seed.wrapping_add(u64::from(number) - 1);
                 let race = race(args, lock, policy);
-                let result = settings.record(race.run(&harness, seed, &[]));
-                let result = harness.until_stopped(result).await;
+                let result = run_until_conclusive(&race, Guarantee::Exact, async |_| {
+                    let (purchases, final_state) = race.run(&harness, seed, &[]).await?;
+                    let is_contended = race.is_contended(&purchases);
+                    Ok((purchases.entries, is_contended, final_state))
+                });
+                let result = harness.until_stopped(settings.record(result)).await;
                 let Some(result) = result else { break };
                 bar.tick();
-                let Some((purchases, final_state)) = part.known(result) else { continue };
-                let entries = purchases.entries;
-                tested.note_race(&race, &entries, purchases.contended);
+                let Some((races, entries, is_contended, final_state)) = part.known(result) else {
+                    continue;
+                };
+                is_tested |= is_contended && race.no_contention_reason().is_none();
                 final_state.show(&mut part, json!({ "retry": policy.name() }));
                 let retry = policy.name();
                 let processes = args.processes;
-                let run = Run { run: number, retry, processes, ..final_state.run(entries) };
+                let run = Run { run: number, races, retry, processes, ..final_state.run(entries) };
                 report.runs.0.push(run);
             }
         }
         if !report.runs.0.is_empty() {
             judge(&mut part, guarantee, &raced, &report.runs.0);
+            require_test(&mut part, &raced, is_tested);
             show(&mut part, args, &report.runs.0);
             settings.show(&mut part);
             report.answer = winner(&by_policy(args, &report.runs.0));
+            if !heeds_retry && part.checks.iter().all(|it| it.met == CheckResult::Yes) {
+                let name = lock.row().name;
+                report.answer = Some(format!("No winner: `{name}` ignores the retry policy."));
+            }
         }
     }
     harness.close().await;
     report.parts.push(part);
-    tested.disclose(&mut report, NO_OVERLAP);
     Ok(report)
 }
 
@@ -89,7 +105,9 @@ fn race(args: &RetryArgs, lock: StrategyKey, policy: RetryPolicy) -> Race {
         stock, concurrency, processes, delay, ttl, max_retries, base, cap, wait, ..
     } = *args;
     // By default, the retry limit ends the wait before the timeout does.
-    let wait = wait.unwrap_or((cap * max_retries + ATTEMPTS_ALLOWANCE).min(TIME_MAX));
+    let wait = wait.unwrap_or_else(|| {
+        cap.saturating_mul(max_retries).saturating_add(ATTEMPTS_ALLOWANCE).min(TIME_MAX)
+    });
     Race {
         scenario: "retry",
         lock,

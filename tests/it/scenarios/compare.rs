@@ -40,7 +40,8 @@ async fn each_combination_is_measured_and_the_control_is_caught() {
     assert_eq!(parts.len(), 3);
     for part in parts {
         let samples = list(part, "evidence");
-        assert_eq!(samples.len(), 4, "two runs of two ways to wait: {part:#}");
+        let policies = if samples[0]["lock"] == "safe" { 2 } else { 1 };
+        assert_eq!(samples.len(), 2 * policies, "only `safe` retries: {part:#}");
         for sample in samples {
             let sold = sample["sold"].as_i64().unwrap();
             assert!(sold > 0 && sample["undecided"] == 0, "{sample:#}");
@@ -64,23 +65,50 @@ async fn each_combination_is_measured_and_the_control_is_caught() {
     assert_eq!(settings["rows"][0][3], "none, notify");
     assert_eq!(list(quick, "rows").len(), 3, "one row for each strategy: {quick:#}");
     assert_eq!(quick["columns"][4], "failed");
-    assert_ne!(tables[0]["rows"][2][5], "0%", "most clients of `safe` give up without retries");
+    assert_ne!(tables[0]["rows"][1][5], "0%", "most clients of `safe` give up without retries");
     assert_eq!(quick["rows"][2][0], "none", "an unsafe strategy comes last: {quick:#}");
     let title = side_by_side["title"].as_str().unwrap();
     assert!(title.starts_with("Comparison of 3 strategies: "), "{title}");
     assert_eq!(title.contains("fifo"), tables[0]["rows"].to_string().contains("fifo"), "{title}");
     for table in tables {
-        assert_eq!(list(table, "rows").len(), 6, "{table:#}");
+        assert_eq!(list(table, "rows").len(), 4, "{table:#}");
         for row in table["rows"].as_array().unwrap() {
             assert_eq!(row.as_array().unwrap().len(), list(table, "columns").len());
         }
     }
     let hand_off = |row: usize| tables[1]["rows"][row][3].as_str().unwrap();
-    assert_eq!([hand_off(0), hand_off(1)], ["–"; 2], "not 0: unknown, for `none` grants no lease");
-    assert_ne!(hand_off(3), "–");
+    assert_eq!(hand_off(0), "–", "not 0: unknown, for `none` grants no lease");
+    assert_ne!(hand_off(2), "–");
     let kinds = list(side_by_side, "pictures").iter().map(|it| it["kind"].as_str().unwrap());
     let kinds: Vec<_> = kinds.collect();
     assert_eq!(kinds, ["bars", "bars", "bars", "distribution", "distribution", "bars", "bars"]);
+}
+
+/// The work outlasts the TTL, so the clients that retry overlap.
+#[tokio::test]
+async fn a_failed_audit_fails_a_benchmark_except_under_an_unsafe_baseline() {
+    let load = ["--retry=fixed", "--base=5ms", "--concurrency=4", "--work=200ms", "--ttl=20ms"];
+    for scenario in [&["compare", "--runs=1", "--duration=100ms"][..], &["retry", "--stock=1"]] {
+        for (lock, expected) in [("--lock=safe", 1), ("--lock=naive", 0), ("--lock=none", 0)] {
+            let (code, report) =
+                read(&output(command(&[scenario, &load, &[lock, "--json"]].concat())).await);
+            assert_eq!(code, expected, "{scenario:?} {lock}: {report:#}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_typed_wait_leaves_out_the_policy_that_does_not_wait() {
+    let report = report(&["--lock=safe", "--wait=20s", "--runs=1", "--duration=50ms"]).await;
+    let settings = list(&report["parts"][1], "tables").last().unwrap();
+    assert_eq!(settings["rows"][0][3], "fixed, jitter, notify, fifo");
+}
+
+#[tokio::test]
+async fn retry_ranks_no_policies_of_a_strategy_that_ignores_them() {
+    let report = expect_report(command(&["retry", "--lock=atomic", "--json"])).await;
+    assert_eq!(report["answer"], "No winner: `atomic` ignores the retry policy.");
+    assert_eq!(list(&report["parts"][0]["tables"][0], "rows").len(), 1);
 }
 
 /// Buyers in processes of their own race as those of one do. A mutex of one process cannot know of

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use tempfile::NamedTempFile;
 
 use crate::support::{
-    binary::{command, command_of, example, expect_report, list, output, text, usage_error},
+    binary::{command, command_of, example, expect_report, list, output, read, text, usage_error},
     sql_servers::Postgres,
 };
 
@@ -44,7 +44,12 @@ async fn every_strategy_gets_the_same_arrivals_and_every_product_an_audit() {
     let load = ["--rate=200,100", "--products=3", "--work=5ms", "--duration=200ms"];
     let report = report(&[&load[..], &["--lock=safe,optimistic"]].concat()).await;
     assert_eq!(column(&report, "sweep", "value"), ["100", "200", "100", "200"]);
-    assert_eq!(column(&report, "sweep", "retry"), ["notify", "notify", "jitter", "jitter"]);
+    assert_eq!(column(&report, "sweep", "retry"), ["fixed", "fixed", "jitter", "jitter"]);
+    assert_eq!(column(&report, "settings", "buyer"), ["all", "all"]);
+    let retries = column(&report, "settings", "retry").into_iter();
+    let mut delays = Vec::from_iter(retries.zip(column(&report, "settings", "base")));
+    delays.sort_unstable();
+    assert_eq!(delays, [("fixed", "100ms"), ("jitter", "5ms")]);
     assert_eq!(column(&report, "sweep", "contention")[2..], ["–"; 2]);
     let [safe, optimistic] = [0, 1].map(|part| {
         list(&report["parts"][part], "evidence").iter().find(|it| it["value"] == 200.0).unwrap()
@@ -57,6 +62,21 @@ async fn every_strategy_gets_the_same_arrivals_and_every_product_an_audit() {
     let charts = list(&report["parts"][2], "pictures").iter().map(|it| &it["y"]);
     assert_eq!(json!(Vec::from_iter(charts)), json!(["ms", "sold/s"]));
     assert!(answer(&report).ends_with("docs/capacity.md#your-library."), "{}", answer(&report));
+}
+
+#[tokio::test]
+async fn a_typed_base_means_polling_and_a_typed_policy_is_kept() {
+    let load = ["--lock=safe,atomic", "--rate=100", "--work=5ms", "--duration=100ms"];
+    for (flag, retries, bases) in [
+        ("--base=20ms", &["fixed", "–"][..], &["20ms"][..]),
+        ("--retry=fixed", &["fixed", "–"], &["100ms"]),
+        ("--retry=notify,jitter", &["notify", "jitter", "–"], &["5ms"]),
+    ] {
+        let report = report(&[&load[..], &[flag]].concat()).await;
+        assert_eq!(column(&report, "sweep", "retry"), retries);
+        assert_eq!(column(&report, "settings", "base"), bases);
+        assert_eq!(list(&report["parts"][1], "evidence").len(), 1, "`atomic` is measured once");
+    }
 }
 
 #[tokio::test]
@@ -103,12 +123,12 @@ async fn every_strategy_draws_the_same_holds() {
 
 /// Half of the holds outlast the TTL, although their mean does not.
 #[tokio::test]
-async fn oversell_after_a_drawn_hold_is_expected_but_cannot_win() {
+async fn oversell_after_a_drawn_hold_fails_and_cannot_win() {
     let file = holds("1\n380\n");
     let flags = ["compare", "--json", "--seed=7", "--runs=1", "--lock=safe,atomic", "--ttl=200ms"];
     let more = ["--rate=100", "--duration=60ms", "--holds", file.path().to_str().unwrap()];
-    let report = expect_report(command(&[&flags[..], &more].concat())).await;
-    assert_eq!(report["parts"][0]["checks"][0]["id"], "oversell-detected");
+    let (code, report) = read(&output(command(&[&flags[..], &more].concat())).await);
+    assert_eq!((code, &report["parts"][0]["checks"][0]["met"]), (1, &json!("no")), "{report:#}");
     let expected = "`safe` oversold, because a hold of 380ms outlasted the TTL of 200ms";
     assert!(answer(&report).contains(expected), "{}", answer(&report));
     assert_eq!(column(&report, "capacity", "strategy"), ["atomic", "safe"]);
@@ -243,7 +263,7 @@ fn bad_values_and_combinations_name_the_fix() {
         ("--rate=1 --holds=missing", "Specify a readable file"),
         ("--rate=1 --unit=s", "--holds <FILE>"),
         ("--duration=21s", "at most 20s without --rate"),
-        ("--rate=1,100 --duration=100ms", "has no arrival"),
+        ("--rate=1,50 --duration=100ms", "has no arrival"),
         ("--rate=100000 --duration=6s", "the limit is 500000"),
     ] {
         let error = usage_error(&Vec::from_iter(["compare"].into_iter().chain(flags.split(' '))));

@@ -56,6 +56,7 @@ fn load(case: &Case) -> Load {
         tail: None,
         ttl: case.ttl.max(TTL_MIN),
         base: Duration::from_millis(5),
+        poll: None,
         cap: Duration::from_millis(100),
         wait: None,
         max_retries: None,

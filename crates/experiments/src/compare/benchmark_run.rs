@@ -193,7 +193,7 @@ impl Cell {
         let count = load.products.min(load.buyers);
         let products = self.create_products(harness, "warm-up", count).await?;
         let base = load.base.min(WARM_UP_DELAY_MAX);
-        let patient = Load { base, wait: None, max_retries: None, ..*load };
+        let patient = Load { base, poll: None, wait: None, max_retries: None, ..*load };
         let race = patient.race(Self { policy: RetryPolicy::Fixed, ..self });
         let clients = (0..load.buyers).zip(products.iter().cycle());
         Ok(clients.map(|(buyer, it)| Plan::new(buyer, race.lock, race.order(it))).collect())

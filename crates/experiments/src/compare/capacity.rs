@@ -75,7 +75,7 @@ pub fn table(axis: Axis, ranking: &Ranking<'_>) -> Table {
         "Capacity ({}). A strategy copes if 99% of its clients buy and no backlog grows",
         axis.label()
     );
-    Table::new(title, &columns, ranking.0.iter().copied().map(row).collect())
+    Table::new(title, &columns, ranking.0.iter().copied().map(row).collect()).with_keys(2)
 }
 
 fn p99_with_range(Point { p99_ms, run_p99s_ms: runs, .. }: &Point) -> String {

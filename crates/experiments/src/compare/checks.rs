@@ -60,8 +60,9 @@ pub fn judge(part: &mut Part, lock: StrategyKey, load: &Load, samples: &[&Sample
     samples.iter().for_each(|it| part.did(lock.row().name, it.did));
     let policies: Vec<RetryPolicy> = samples.iter().map(|it| it.cell.policy).collect();
     let expired_hold = expired_hold(samples);
-    let guarantee =
+    let listed =
         guarantee(lock, &Load { work: expired_hold.unwrap_or(load.work), ..*load }, &policies);
+    let guarantee = listed.in_benchmark(lock.row());
     let claim = guarantee.claim();
     let sold: i64 = samples.iter().map(|it| it.sold).sum();
     let lost: i64 = samples.iter().map(|it| it.lost_updates).sum();
@@ -110,6 +111,10 @@ pub fn judge(part: &mut Part, lock: StrategyKey, load: &Load, samples: &[&Sample
         _ if is_untested && is_clean && lock.is_custom() => part.unknown(claim, observed),
         Guarantee::ExactWithinTtl if !is_clean && is_explained_by_expiry => {
             part.check(claim, format!("{observed}. {EXPIRED}"), false);
+        }
+        Guarantee::ExactWithinTtl if is_clean && listed == Guarantee::Oversell => {
+            let reason = "The work outlasts the TTL, so only chance prevented an oversell";
+            part.unknown(claim, format!("{observed}. {reason}. Raise --ttl"));
         }
         Guarantee::Exact | Guarantee::ExactWithinTtl => part.check(claim, observed, is_clean),
         Guarantee::Oversell if is_clean => part.unknown(claim, format!("{observed}. {NO_RACE}")),

@@ -38,6 +38,8 @@ pub struct Load {
     pub ttl: Duration,
     /// The first delay before a retry.
     pub base: Duration,
+    /// The delay of `fixed`, if that is not `base`.
+    pub poll: Option<Duration>,
     /// The longest delay before a retry.
     pub cap: Duration,
     /// How long a client waits in total. `None` selects the default.
@@ -65,6 +67,7 @@ impl Load {
         work: Duration::from_millis(10),
         ttl: Duration::from_secs(2),
         base: Duration::from_millis(5),
+        poll: None,
         cap: Duration::from_millis(100),
         tail: None,
         wait: None,
@@ -121,6 +124,7 @@ impl Load {
             // Long enough for any lease that was left behind to expire.
             None => duration + ttl,
         });
+        let base = self.poll.filter(|_| policy == RetryPolicy::Fixed).unwrap_or(base);
         let max_retries = self.max_retries.unwrap_or(u32::MAX);
         let retry =
             RetryOptions { policy, base, cap, max_retries, wait, ..RetryOptions::default() };

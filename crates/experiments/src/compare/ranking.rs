@@ -14,7 +14,7 @@ use locklab_report::LockOutcome;
 /// The points of one strategy with one retry policy.
 pub struct Series {
     pub strategy: &'static str,
-    /// The retry policy, unless it has no effect and no other was measured.
+    /// The retry policy, unless it has no effect.
     pub retry: Option<&'static str>,
     /// Whether the strategy has further series.
     pub has_siblings: bool,
@@ -26,8 +26,7 @@ pub struct Series {
 }
 
 impl Series {
-    /// A series for each of `cells` that was measured. If a strategy has only one of them, and
-    /// ignores the retry policy, that series has all its runs.
+    /// A series for each of `cells` that was measured.
     pub fn all(
         cells: &[Cell],
         loads: &[Load],
@@ -36,7 +35,7 @@ impl Series {
     ) -> Vec<Self> {
         let series = |&cell: &Cell| {
             let has_siblings = cells.iter().any(|it| it.lock == cell.lock && *it != cell);
-            let retry = (has_siblings || cell.lock.row().heeds_retry()).then(|| cell.policy.name());
+            let retry = cell.lock.row().heeds_retry().then(|| cell.policy.name());
             let strategy = cell.lock.row().name;
             let point = |load: &Load| {
                 let runs =

@@ -59,7 +59,7 @@ fn overview(part: &mut Part, best: &[(CellSamples<'_>, &Series)]) {
     let columns = ["strategy", "retry", "sold/s", "p99 ms", "failed", ""];
     let title = "Throughput with the best retry policy, and p99 latency of the sales, excluding \
         work (--html FILE has the details)";
-    part.table(title, &columns, best.iter().map(row).collect());
+    part.tables.push(Table::new(title, &columns, best.iter().map(row).collect()).with_keys(2));
     let speeds = best.iter().map(|(of, _)| of.group(&of.name(), |it| it.sold_per_s)).collect();
     part.pictures.push(Picture::bars("Throughput", "units/s", speeds));
 }
@@ -111,15 +111,15 @@ pub fn side_by_side(
     for (title, columns) in TABLES {
         let heads = ["strategy", "retry"].into_iter().chain(columns.iter().map(|column| column.0));
         let row = |of: &CellSamples<'_>| {
-            let names = [of.lock(), of.cell.policy.name()].map(str::to_owned).into_iter();
+            let names = [of.lock(), of.retry().unwrap_or(UNKNOWN)].map(str::to_owned).into_iter();
             names.chain(columns.iter().map(|column| of.column(column))).collect()
         };
         let heads: Vec<&str> = heads.collect();
         let rows = cells.iter().map(row).collect();
-        part.tables.push(Table { is_detail: true, ..Table::new(title, &heads, rows) });
+        part.tables.push(Table { is_detail: true, ..Table::new(title, &heads, rows).with_keys(2) });
     }
     for policy in policies {
-        let own = cells.iter().filter(|of| of.cell.policy == *policy);
+        let own = cells.iter().filter(|of| of.retry().is_none_or(|it| it == policy.name()));
         let title = format!("Throughput, retry={}", policy.name());
         let speeds = own.map(|of| of.group(of.lock(), |it| it.sold_per_s)).collect();
         part.pictures.push(Picture::bars(&title, "units/s", speeds));

@@ -28,7 +28,14 @@ pub fn table(
             }
         }
     }
-    let differs_by_rate = rows.len() > 1 && sweep.is_some_and(|it| it.axis == Axis::Rate);
+    // A strategy that ignores the retry policy has no settings of its own to show.
+    let retry = table.columns.iter().position(|it| it == "retry")?;
+    let is_shown = |row: &[String]| row[retry].split(", ").any(|it| policies.contains(&it));
+    if rows.iter().any(|(row, _)| is_shown(row)) {
+        rows.retain(|(row, _)| is_shown(row));
+    }
+    let differs_by_rate = sweep.is_some_and(|it| it.axis == Axis::Rate)
+        && rows.iter().any(|(_, rates)| rates.len() < recorded.len());
     let holds = sweep.and_then(|it| it.holds.as_ref());
     let pool = pool_cells(config, cells);
     let row = |(mut row, rates): (Vec<String>, Vec<String>)| {
@@ -50,7 +57,9 @@ pub fn table(
     };
     table.rows = rows.into_iter().map(row).collect();
     table.columns.extend(["pool", "waiter limit"].map(str::to_owned));
-    Some(table)
+    // Rows may differ only in their work or their retry policy.
+    let keys = if table.rows.len() > 1 { retry + 1 } else { 1 };
+    Some(table.with_keys(keys))
 }
 
 /// The size of the SQL pools, and the waiter limit. Each is empty if it plays no part.

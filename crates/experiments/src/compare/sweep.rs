@@ -2,12 +2,12 @@
 
 use tokio::time::Duration;
 
-use super::{holds::Holds, load::Load};
-use crate::{Harness, ScenarioError};
+use super::{holds::Holds, load::Load, policies};
+use crate::ScenarioError;
 use locklab_cli::{CompareArgs, CompareOptions, Config};
-use locklab_locks::{duration, wait::RetryPolicy};
+use locklab_locks::duration;
 use locklab_report::counted;
-use locklab_shop::{measure::clock::millis, product::Product, strategy_key::StrategyKey};
+use locklab_shop::measure::clock::millis;
 
 /// How many purchases the runs of one value should have in all, so that ten are above the p99.
 const PURCHASES_FOR_P99: f64 = 1_000.0;
@@ -114,6 +114,7 @@ pub async fn read(
         tail: holds.as_ref().map(Holds::tail),
         ttl: args.ttl,
         base: args.base,
+        poll: policies::poll(args, config),
         cap: args.cap,
         wait: options.wait,
         max_retries: options.max_retries,
@@ -179,7 +180,8 @@ pub fn default_duration(load: &Load, runs: u32) -> Duration {
     let work = load.tail.map_or(load.work, |it| it.weighted_mean).as_secs_f64();
     // Clients in a loop take turns at a lock.
     let interval = load.rate.map_or(work, f64::recip);
-    let slowest = if load.rate.is_some() { work.max(load.base.as_secs_f64()) } else { work };
+    let delay = load.poll.unwrap_or(load.base).as_secs_f64();
+    let slowest = if load.rate.is_some() { work.max(delay) } else { work };
     let seconds = (PURCHASES_FOR_P99 * interval / f64::from(runs)).max(WORKS_PER_RUN * slowest);
     let max = match load.tail {
         Some(_) => HOLDS_DURATION_MAX.min((ARRIVALS_MAX as f64 * interval).floor()),
@@ -192,17 +194,6 @@ pub fn default_duration(load: &Load, runs: u32) -> Duration {
 pub fn warm_up_load(load: Load) -> Load {
     let buyers = load.buyers.max(WARM_UP_CLIENTS);
     Load { buyers, work: load.work.min(WARM_UP_WORK_MAX), ..load }
-}
-
-/// The default policy of a sweep: `notify` if the lock can wake its waiters, or else `jitter`.
-pub async fn waiting_policy(harness: &Harness, lock: StrategyKey) -> RetryPolicy {
-    let manager = harness.lab.shop().lock_manager_of(lock);
-    let Some(lock) = manager.map(|it| it.lock()) else { return RetryPolicy::Jitter };
-    // A subscription that fails shows that the lock has them.
-    match lock.has_queue() || !matches!(lock.subscribe(&Product::default()).await, Ok(None)) {
-        true => RetryPolicy::Notify,
-        false => RetryPolicy::Jitter,
-    }
 }
 
 #[cfg(test)]

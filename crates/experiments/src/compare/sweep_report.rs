@@ -60,7 +60,7 @@ pub fn of(
 
 /// What the reader of an answer must know of the file of `--holds`.
 fn holds_notes(holds: &Holds, cells: &[Cell], load: &Load, samples: &[Sample]) -> Vec<String> {
-    let mut notes = Vec::from_iter(holds.times.warnings.iter().map(|it| format!("Warning: {it}.")));
+    let mut notes = Vec::new();
     let longest = holds.tail().longest;
     let expiring = cells.iter().filter(|it| checks::oversells_with(longest, **it, load));
     let mut unharmed = Vec::new();
@@ -91,16 +91,14 @@ fn holds_notes(holds: &Holds, cells: &[Cell], load: &Load, samples: &[Sample]) -
 }
 
 /// What qualifies the figures of a row.
-fn note(axis: Axis, point: &Point) -> String {
-    // A terminal shows this cell apart from its row, so it repeats the value.
-    let at = |note: String| format!("At {}, {note}", axis.words(&point.load));
+fn note(point: &Point) -> String {
     if let Some(limit) = point.own_limit() {
-        return at(format!("{limit} (docs/capacity.md#limits)"));
+        return format!("{limit} (docs/capacity.md#limits)");
     }
     let pool = point
         .full_pool
-        .map(|flag| format!("the connection pool was full. A larger {flag} may help"));
-    Vec::from_iter(pool.into_iter().chain(lower_bound_note(point)).map(at)).join(". ")
+        .map(|flag| format!("the connection pool was full, so a larger {flag} may help"));
+    Vec::from_iter(pool.into_iter().chain(lower_bound_note(point))).join("; ")
 }
 
 /// Why the p99 is only a lower bound.
@@ -143,7 +141,7 @@ fn table(axis: Axis, all: &[Series]) -> Table {
             percent(point.contention),
             format_number(point.p50_ms),
             format_number(point.p99_ms),
-            note(axis, point),
+            note(point),
         ]
     };
     let few = match points().any(|(_, it)| it.purchases < PURCHASES_MIN) {
@@ -159,7 +157,7 @@ fn table(axis: Axis, all: &[Series]) -> Table {
     let title = format!(
         "Results at each value. Latency includes the work, and the clients that failed to buy{noted}{few}"
     );
-    Table::new(title, &columns, points().map(row).collect())
+    Table::new(title, &columns, points().map(row).collect()).with_keys(3)
 }
 
 /// `figure` gives the value of a point, and its range over the runs.

@@ -76,10 +76,11 @@ pub async fn run_ttl_edge(
             let conditions =
                 json!({ "run": number, "race": races, "lock": name, "buyers": buyers });
             final_state.show(part, conditions);
-            Ok((entries, final_state))
+            // The second buyer starts while the first has the lock.
+            Ok((entries, true, final_state))
         });
         let Some(met) = harness.until_stopped(met).await else { break };
-        let Some((races, entries, final_state)) = part.known(met) else { continue };
+        let Some((races, entries, _, final_state)) = part.known(met) else { continue };
         if runs.is_empty() {
             let buyers = names(&entries);
             let name = |id: &str| buyers.get(id).copied().map(str::to_owned);

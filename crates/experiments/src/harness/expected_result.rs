@@ -3,7 +3,7 @@
 use super::race::{RACES_MAX, Race};
 use crate::{FinalState, ScenarioError};
 use locklab_locks::{mistake::Mistake, wait::RetryPolicy};
-use locklab_report::{LockOutcome, Part, Run, RunEntry, counted};
+use locklab_report::{Check, CheckResult, LockOutcome, Part, Run, RunEntry, counted};
 use locklab_shop::{
     stock::ledger::Tally,
     strategy::{Expected, Strategy},
@@ -50,6 +50,15 @@ impl Guarantee {
         }
     }
 
+    /// What a benchmark demands. It demonstrates no failure, so only an unsafe baseline may
+    /// oversell in it.
+    pub fn in_benchmark(self, strategy: &Strategy) -> Self {
+        match self {
+            Self::Oversell if strategy.is_safe_on_many() => Self::ExactWithinTtl,
+            listed => listed,
+        }
+    }
+
     /// Whether a race is conclusive. It is not if nothing was sold, as after a split Redlock vote,
     /// or if an expected oversell did not occur.
     pub fn is_conclusive(self, tally: &Tally) -> bool {
@@ -75,24 +84,43 @@ fn survives(strategy: &Strategy, mistake: Mistake) -> bool {
     strategy.locks_rows() || (strategy.has_fencing_token() && writes_with_old_token)
 }
 
-/// Calls `run` with the race number until a race is conclusive, at most [`RACES_MAX`] times.
-/// Returns the number of races, and the purchases and final state of the last.
+/// Calls `run` with the race number until a race is conclusive, at most [`RACES_MAX`] times. It
+/// returns the purchases, whether they contended, and the final state. This function returns the
+/// number of races, and the results of the last.
 pub async fn run_until_conclusive(
     race: &Race,
     guarantee: Guarantee,
-    mut run: impl AsyncFnMut(u32) -> Result<(Vec<RunEntry>, FinalState), ScenarioError>,
-) -> Result<(u32, Vec<RunEntry>, FinalState), ScenarioError> {
+    mut run: impl AsyncFnMut(u32) -> Result<(Vec<RunEntry>, bool, FinalState), ScenarioError>,
+) -> Result<(u32, Vec<RunEntry>, bool, FinalState), ScenarioError> {
     let mut races = 1;
     loop {
-        let (entries, final_state) = run(races).await?;
+        let (entries, is_contended, final_state) = run(races).await?;
+        let lacks_contention =
+            !is_contended && final_state.verdict.ok && race.no_contention_reason().is_none();
         // Another race must not hide an inconsistency.
         let is_conclusive = race.has_stock_for_all()
             || guarantee.is_conclusive(&final_state.tally)
             || final_state.did() == Some(LockOutcome::SoldWrongly);
-        if is_conclusive || races == RACES_MAX {
-            return Ok((races, entries, final_state));
+        if is_conclusive && !lacks_contention || races == RACES_MAX {
+            return Ok((races, entries, is_contended, final_state));
         }
         races += 1;
+    }
+}
+
+/// Withdraws the pass that [`judge`] gave, if a broken lock would have passed too.
+pub fn require_test(part: &mut Part, race: &Race, is_contended: bool) {
+    let reason = match Guarantee::listed(race) {
+        Guarantee::Oversell => "The strategy can oversell under these conditions, but did not",
+        _ if is_contended => return,
+        _ => "No purchase found the lock held, so the lock was not tested",
+    };
+    let is_pass = |check: &&mut Check| {
+        check.claim == Guarantee::Exact.claim() && check.met == CheckResult::Yes
+    };
+    for check in part.checks.iter_mut().filter(is_pass) {
+        check.met = CheckResult::Unknown;
+        check.seen += &format!(". {reason}. Raise --work or --concurrency");
     }
 }
 
@@ -249,7 +277,7 @@ mod tests {
     use tokio::time::Duration;
 
     use super::*;
-    use locklab_report::CheckResult;
+    use crate::harness::race::worker_process::Purchases;
     use locklab_shop::strategy::StrategyId;
 
     fn race() -> Race {
@@ -268,6 +296,26 @@ mod tests {
             ttl,
             patience: retry,
             mistake: None,
+        }
+    }
+
+    #[test]
+    fn a_pass_needs_a_race_that_a_broken_lock_would_fail() {
+        for (name, processes, contended, met) in [
+            ("safe", 1, 1, CheckResult::Yes),
+            ("safe", 1, 0, CheckResult::Unknown),
+            ("optimistic", 1, 0, CheckResult::Unknown),
+            ("mutex", 1, 1, CheckResult::Yes),
+            ("mutex", 2, 1, CheckResult::Unknown),
+            ("none", 1, 0, CheckResult::Unknown),
+            ("atomic", 1, 0, CheckResult::Yes),
+        ] {
+            let race = Race { lock: name.parse().unwrap(), processes, ..race() };
+            let mut part = Part::new(name);
+            part.check(Guarantee::Exact.claim(), "nothing was oversold", true);
+            let purchases = Purchases { contended, ..Purchases::default() };
+            require_test(&mut part, &race, race.is_contended(&purchases));
+            assert_eq!(part.checks[0].met, met, "{name} {processes} {contended}");
         }
     }
 

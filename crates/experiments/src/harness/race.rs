@@ -23,8 +23,8 @@ use locklab_locks::{
     mistake::Mistake,
     wait::{RetryOptions, RetryPolicy},
 };
-use locklab_report::counted;
-use locklab_shop::{order::Order, product::Product, strategy_key::StrategyKey};
+use locklab_report::{RunEntry, counted};
+use locklab_shop::{order::Order, outcome::Outcome, product::Product, strategy_key::StrategyKey};
 
 /// The maximum number of races to get a conclusive one.
 pub const RACES_MAX: u32 = 20;
@@ -69,6 +69,25 @@ impl Race {
         let reason = "With retry=fifo, the clients take turns, so the lock is not tested. Use another \
             --retry, or more --processes";
         self.is_fifo_queued().then_some(reason)
+    }
+
+    /// Whether these purchases met, so that a broken lock would have oversold. An atomic write has
+    /// no lock to test.
+    pub fn is_contended(&self, Purchases { entries, contended, .. }: &Purchases) -> bool {
+        let row = self.lock.row();
+        let is_atomic = !self.lock.has_waiters() && !row.heeds_retry();
+        let is_rejected = |it: &RunEntry| it.retries > 0 || it.outcome == Outcome::Conflict;
+        // A purchase cannot see that it waits in a backend for one of another process.
+        let waits_unseen = self.processes > 1
+            && self.lock.has_waiters()
+            && (!row.has_redis_lock() || row.locks_rows());
+        let overlap = || {
+            let mut spans = Vec::from_iter(entries.iter().map(|it| (it.began_ns, it.ended_ns)));
+            spans.sort_unstable();
+            spans.windows(2).any(|pair| pair[1].0 < pair[0].1)
+        };
+        let has_met = *contended > 0 || entries.iter().any(is_rejected);
+        is_atomic || has_met || waits_unseen && overlap()
     }
 
     /// What a buyer orders in this race.

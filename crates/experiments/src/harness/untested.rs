@@ -1,14 +1,10 @@
-//! The strategies that sold correctly only because nothing put their lock to the test.
+//! The strategies that sold correctly only because their scenario tests something else than
+//! mutual exclusion.
 
 use std::{cell::RefCell, collections::BTreeSet};
 
-use super::{expected_result::Guarantee, race::Race};
-use locklab_report::{CheckResult, Report, RunEntry};
-use locklab_shop::{outcome::Outcome, strategy_key::StrategyKey};
-
-/// Why a race has not tested a lock.
-pub const NO_OVERLAP: &str = "the records show no overlap that a broken lock would fail. Raise \
-    --work or --concurrency";
+use locklab_report::{CheckResult, Report};
+use locklab_shop::strategy_key::StrategyKey;
 
 /// Tracks by name which strategies a scenario has put to the test.
 #[derive(Default)]
@@ -18,17 +14,6 @@ impl Tested {
     /// Notes a run. One that tested the lock is enough.
     pub fn note(&self, lock: StrategyKey, is_tested: bool) {
         self.0.borrow_mut().extend(is_tested.then_some(lock.row().name));
-    }
-
-    /// Notes a race, of whose purchases `contended` found the lock held.
-    pub fn note_race(&self, race: &Race, entries: &[RunEntry], contended: usize) {
-        // An atomic write has no lock to test.
-        let is_atomic = !race.lock.has_waiters() && !race.lock.row().heeds_retry();
-        let is_rejected = |it: &RunEntry| it.retries > 0 || it.outcome == Outcome::Conflict;
-        let has_collided = contended > 0 || entries.iter().any(is_rejected);
-        let must_oversell = Guarantee::listed(race) == Guarantee::Oversell;
-        let is_in_turns = race.no_contention_reason().is_some();
-        self.note(race.lock, !must_oversell && !is_in_turns && (has_collided || is_atomic));
     }
 
     /// Adds to the verdict which strategies passed without a test. A check that is not met says so
@@ -56,42 +41,24 @@ impl Tested {
 
 #[cfg(test)]
 mod tests {
-    use locklab_locks::wait::RetryOptions;
     use locklab_report::{LockOutcome, Part};
-    use tokio::time::Duration;
 
     use super::*;
 
     #[test]
-    fn a_race_tests_a_lock_only_if_a_broken_one_would_fail() {
-        for (name, processes, contended, outcome, is_disclosed) in [
-            ("safe", 1, 1, LockOutcome::SoldExactly, false),
-            ("safe", 1, 0, LockOutcome::SoldExactly, true),
-            ("safe", 1, 0, LockOutcome::SoldTwice, false),
-            ("mutex", 1, 1, LockOutcome::SoldExactly, false),
-            ("mutex", 2, 1, LockOutcome::SoldExactly, true),
-            ("none", 1, 0, LockOutcome::SoldExactly, true),
-            ("optimistic", 1, 0, LockOutcome::SoldExactly, true),
-            ("atomic", 1, 0, LockOutcome::SoldExactly, false),
+    fn only_an_untested_pass_is_disclosed() {
+        for (is_tested, outcome, is_disclosed) in [
+            (true, LockOutcome::SoldExactly, false),
+            (false, LockOutcome::SoldExactly, true),
+            (false, LockOutcome::SoldTwice, false),
         ] {
-            let race = Race {
-                scenario: "oversell",
-                lock: name.parse().unwrap(),
-                units: 1,
-                buyers: 4,
-                processes,
-                work: Duration::ZERO,
-                ttl: Duration::from_secs(5),
-                patience: RetryOptions::default(),
-                mistake: None,
-            };
-            let mut part = Part::new(name);
-            part.did(name, Some(outcome));
-            let mut report = Report { parts: vec![part], ..Report::new("oversell") };
+            let mut part = Part::new("safe");
+            part.did("safe", Some(outcome));
+            let mut report = Report { parts: vec![part], ..Report::new("crash") };
             let tested = Tested::default();
-            tested.note_race(&race, &[], contended);
-            tested.disclose(&mut report, NO_OVERLAP);
-            assert_eq!(report.answer.is_some(), is_disclosed, "{name} {processes} {contended}");
+            tested.note("safe".parse().unwrap(), is_tested);
+            tested.disclose(&mut report, "its holder was killed");
+            assert_eq!(report.answer.is_some(), is_disclosed, "{is_tested} {outcome:?}");
         }
     }
 }

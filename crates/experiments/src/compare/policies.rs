@@ -1,0 +1,71 @@
+//! The retry policies with which each strategy is measured.
+
+use tokio::time::Duration;
+
+use super::load::{Cell, Load};
+use crate::Harness;
+use locklab_cli::{CompareArgs, Config, each_once};
+use locklab_locks::{duration, wait::RetryPolicy};
+use locklab_shop::{
+    product::Product,
+    strategy::{Expected, server::Backend},
+    strategy_key::StrategyKey,
+};
+
+/// How often redis-py, Symfony and Spring Integration poll.
+const POLL: Duration = Duration::from_millis(100);
+
+/// The delay of `fixed` in a run that predicts an application, unless `--base` gives one. `None` if
+/// no strategy of the run polls.
+pub fn poll(args: &CompareArgs, config: &Config) -> Option<Duration> {
+    let options = &config.compare;
+    let polls = |lock: StrategyKey| match options.has_retry {
+        true => args.retry.contains(&RetryPolicy::Fixed) && lock.row().heeds_retry(),
+        false => is_redis_lock(lock),
+    };
+    let is_default = !options.rates.is_empty() && !options.has_base;
+    (is_default && config.strategies(&args.lock).into_iter().any(polls)).then(|| POLL.min(args.cap))
+}
+
+/// The policies of `--retry`. One is enough for a strategy that ignores them.
+pub fn listed(args: &CompareArgs, lock: StrategyKey) -> Vec<RetryPolicy> {
+    let count = if lock.row().heeds_retry() { usize::MAX } else { 1 };
+    each_once(&args.retry).into_iter().take(count).collect()
+}
+
+/// The policy of a sweep without `--retry`: the way in which most clients of this lock wait.
+pub async fn usual(harness: &Harness, lock: StrategyKey) -> RetryPolicy {
+    let options = &harness.config.compare;
+    if options.has_base || !options.rates.is_empty() && is_redis_lock(lock) {
+        return RetryPolicy::Fixed;
+    }
+    let manager = harness.lab.shop().lock_manager_of(lock);
+    let Some(lock) = manager.map(|it| it.lock()) else { return RetryPolicy::Jitter };
+    // A subscription that fails shows that the lock has them.
+    match lock.has_queue() || !matches!(lock.subscribe(&Product::default()).await, Ok(None)) {
+        true => RetryPolicy::Notify,
+        false => RetryPolicy::Jitter,
+    }
+}
+
+/// How the Redis locks waited under their [`usual`] policy, as the end of an answer.
+pub fn note(cells: &[Cell], load: &Load) -> Option<String> {
+    let cell = cells.iter().find(|it| is_redis_lock(it.lock))?;
+    let waited = match cell.policy {
+        RetryPolicy::Fixed => {
+            format!("polled every {}", duration::format(load.race(*cell).patience.base))
+        }
+        policy => format!("ran with retry={}, although most libraries poll", policy.name()),
+    };
+    Some(format!(
+        "Redis locks {waited}. For the flags of your library, see docs/capacity.md#your-library."
+    ))
+}
+
+fn is_redis_lock(lock: StrategyKey) -> bool {
+    let row = lock.row();
+    row.has_lock()
+        && matches!(row.backend, Backend::Redis | Backend::Redlock)
+        && row.expected != Expected::ExactOnOneServer
+        && lock.own_backend().is_none()
+}
