@@ -1,10 +1,10 @@
-//! A flag that the user typed is used, or a warning names it.
+//! A flag that the user typed is used, or the command stops and names it.
 
 use std::collections::BTreeSet;
 
 use clap::Arg;
 
-use locklab_test_support::binary::{command, text};
+use locklab_test_support::binary::{command, text, usage_error};
 
 /// The flags of a report.
 const REPORT: &str = "json html quiet";
@@ -24,8 +24,8 @@ const FAULTS: &str = "log log-format redis-prefix redis-mode redis-pool-size red
     waiter-limit";
 const SERVERS: &str = "workers max-in-flight keep log-slow otlp-endpoint otlp-sample";
 
-/// The flags that each command uses with its default strategies. All others must get a warning.
-/// If only some runs use a new flag, also give it a rule in `crates/cli/src/warnings/`.
+/// The flags that each command uses with its default strategies. It must reject all others.
+/// If only some runs use a new flag, also give it a rule in `crates/cli/src/flag_checks/`.
 #[rustfmt::skip]
 const USED: [(&str, &[&str]); 22] = [
     ("serve", &[LAB, REDLOCK, QUORUM, SQL, SERVERS, "listen servers stock history queue-max embed \
@@ -47,9 +47,9 @@ const USED: [(&str, &[&str]); 22] = [
     ("retry", &[REPORT, LAB, "history base cap concurrency delay lock max-retries processes retry \
         runs seed stock ttl wait work"]),
     ("compare", &[REPORT, LAB, REDLOCK, QUORUM, SQL, "history queue-max base cap column \
-        concurrency decimal-mark delay duration holds lock max-retries processes products rate \
+        count-column concurrency decimal-mark delay duration holds lock max-retries processes products rate \
         retry runs seed ttl unit wait waiter-limit work"]),
-    ("choose-ttl", &[REPORT, LAB, "column concurrency decimal-mark holds lock purchases risk \
+    ("choose-ttl", &[REPORT, LAB, "column count-column concurrency decimal-mark holds lock purchases risk \
         samples seed unit work-p50 work-p99"]),
     ("leader", &[REPORT, LAB, QUORUM, "history candidates lock rounds ttl work"]),
     ("run-all", &[REPORT, LAB, "history output processes runs seed"]),
@@ -68,7 +68,7 @@ const USED: [(&str, &[&str]); 22] = [
         require save-runs serve setup shard strict stub-reply time worker"]),
 ];
 
-/// An invalid log filter, which ends a command right after its warnings.
+/// An invalid log filter, which ends a command right after it has accepted its flags.
 const STOP: &str = "--log=nonsense";
 
 /// A valid value of an inherited flag, under which the flags that depend on it are used.
@@ -86,16 +86,17 @@ fn value(flag: &Arg) -> String {
     format!("--{}={value}", flag.get_long().unwrap())
 }
 
-fn stderr(arguments: &[&str], variables: &[(&str, &str)]) -> String {
+/// The errors about the flags of a command line.
+fn errors(arguments: &[&str], variables: &[(&str, &str)]) -> Vec<String> {
     let mut command = command(arguments);
-    command.env("PATH", "/nowhere").envs(variables.iter().copied());
-    let stderr = text(&command.output().unwrap().stderr);
-    assert!(!stderr.starts_with("error:"), "{arguments:?}: {stderr}");
-    stderr
+    let output = command.env("PATH", "/nowhere").envs(variables.iter().copied()).output().unwrap();
+    let stderr = text(&output.stderr);
+    assert_eq!(output.status.code(), Some(64), "{arguments:?}: {stderr}");
+    stderr.lines().filter_map(|it| it.strip_prefix("error: ")).map(str::to_owned).collect()
 }
 
 #[test]
-fn every_flag_of_every_command_is_used_or_gets_a_warning() {
+fn every_flag_of_every_command_is_used_or_rejected() {
     let command_line = locklab::program::command_line();
     for subcommand in command_line.get_subcommands().filter(|it| !it.is_hide_set()) {
         let name = subcommand.get_name();
@@ -116,68 +117,105 @@ fn every_flag_of_every_command_is_used_or_gets_a_warning() {
             "check" => &["--", "true"],
             _ => &[],
         });
-        let stderr = stderr(&arguments, &[]);
-        let warned = stderr
-            .lines()
-            .filter_map(|it| Some(it.strip_prefix("locklab: --")?.split_once(" has no effect")?.0));
+        let errors = errors(&arguments, &[]);
+        let rejected = errors.iter().map(|it| it.split_once(" has no effect").expect(it).0);
+        let rejected = rejected.map(|it| it.trim_start_matches('-'));
         let unused = flags.iter().filter_map(|it| it.get_long()).filter(|it| !used.contains(it));
-        assert_eq!(BTreeSet::from_iter(warned), BTreeSet::from_iter(unused), "{name}: {stderr}");
+        assert_eq!(
+            BTreeSet::from_iter(rejected),
+            BTreeSet::from_iter(unused),
+            "{name}: {errors:?}"
+        );
+    }
+}
+
+/// Asserts that a command line has one error, which contains `expected`, or none if that is empty.
+fn assert_errors(cases: &[(&str, &str)]) {
+    for (arguments, expected) in cases {
+        let errors = errors(&Vec::from_iter(arguments.split(' ').chain([STOP])), &[]);
+        assert_eq!(errors.len(), usize::from(!expected.is_empty()), "{arguments}: {errors:?}");
+        assert!(errors.concat().contains(expected), "{arguments}: {errors:?}");
     }
 }
 
 #[test]
-fn a_warning_depends_on_the_other_flags() {
-    for (arguments, warning) in [
-        ("oversell --lock=mutex --servers=2", "--servers has no effect, because it configures"),
+fn whether_a_flag_is_used_depends_on_the_others() {
+    assert_errors(&[
+        ("oversell --lock=mutex --servers=2", "`locklab serve`. Use --processes"),
         ("--servers=2 oversell", "--servers has no effect"),
         ("--stock=2 oversell", ""),
         ("--stock=2 pause", "--stock has no effect"),
         ("--servers=2", ""),
-        ("--postgres-pool-size=2", "because this run does not use postgres"),
-        ("--postgres-pool-size=2 --embed=postgres", ""),
         ("--redis-pool-size=2", "without --redis-mode pooled"),
-        ("--otlp-sample=0.5", "without --otlp-endpoint"),
         ("retry --redis-tls-ca=ca.pem", "on an embedded server"),
+        ("nemesis --redis-url=redis://127.0.0.1:1", "always chooses and starts its own servers"),
+        ("partition --redlock-restart-delay=1s", "Use --restart-delay"),
+        ("oversell --embed=cluster", "starts only the servers that it needs"),
+        ("oversell --embed=postgres", "--embed has no effect"),
+        ("crash --work=1s", "without --ttl-edge"),
         ("compare --lock=safe --mysql-pool-size=2", "does not use mysql"),
         ("compare --lock=safe-mysql --mysql-pool-size=2", ""),
         ("compare --lock=safe-mysql --waiter-limit=on", "no row lock or advisory lock"),
         ("compare --lock=mysql-lock --waiter-limit=off", ""),
         ("compare --rate=5 --max-in-flight=2", ""),
         ("oversell --lock=queue --queue-max=2", ""),
-        ("oversell --lock=atomic --ttl=1s", "--ttl has no effect"),
-        ("oversell --lock=atomic,safe --ttl=1s --retry=fixed", ""),
-        ("oversell --lock=postgres-row --retry=fixed", "no strategy of this run retries"),
+        ("oversell --lock=postgres-row --latency=redis=1ms", "no purchase of this run uses redis"),
         ("retry --retry=none --wait=1s", "--wait has no effect with --retry=none"),
         ("retry --retry=none --wait=1s --lock=postgres-row", ""),
         ("compare --retry=none --base=1s", "--base has no effect with --retry=none"),
         ("partition --part=ghost --purchases=20", "on the selected parts"),
-        ("compare --base=500ms", ""),
-        ("compare --base=500ms --cap=100ms", "--cap is below --base (500ms)"),
-        ("retry --cap=50ms", "--cap is below --base (100ms)"),
-        ("compare --rate=1,050", "--rate is a list, so 1,050 means 1 and 050"),
-        ("compare --work=1,000ms", "--work is a list"),
-        ("compare --rate=1,0.5,50 --duration=5000", ""),
-        ("compare --rate=50 --duration=60", "--duration has no unit, so it means 60 ms"),
-        ("compare --rate=50 --duration=60ms", ""),
-        ("compare --duration=60", ""),
-        ("nemesis --for=60", "--duration has no unit"),
-        ("compare --lock=safe --latency=redis=0,5ms", "the item 5ms, which applies to no backend"),
-        ("compare --latency=redis=0,5ms", ""),
-        ("compare --latency=redis=1,05ms", "--latency is a list"),
-        ("--latency=redis=0,5ms", "the item 5ms"),
-        ("oversell --lock=postgres-row --latency=redis=1ms", "the item redis=1ms"),
-    ] {
-        let stderr = stderr(&Vec::from_iter(arguments.split(' ').chain([STOP])), &[]);
-        let warnings = stderr.lines().filter(|it| it.starts_with("locklab: --"));
-        let warnings = Vec::from_iter(warnings.filter(|it| !it.starts_with("locklab: --log")));
-        assert_eq!(warnings.len(), usize::from(!warning.is_empty()), "{arguments}: {stderr}");
-        assert!(stderr.contains(warning), "{arguments}: {stderr}");
-    }
+    ]);
 }
 
 #[test]
-fn a_variable_gets_no_warning() {
+fn an_unused_flag_that_leaves_the_result_true_is_accepted() {
+    assert_errors(&[
+        ("--postgres-pool-size=2 --etcd-timeout=1s --waiter-limit=off", ""),
+        ("--otlp-endpoint= --otlp-sample=0.5", ""),
+        ("oversell --embed= --postgres-url=", ""),
+        ("oversell --lock=postgres-row --embed=postgres", ""),
+        ("oversell --lock=postgres-row --latency=redis=1ms,postgres=1ms", ""),
+        ("oversell --lock=atomic --ttl=1s --retry=fixed", ""),
+        ("compare --lock=atomic --retry=none --base=1s --wait=5s --max-retries=2", ""),
+    ]);
     let variables = [("LOCKLAB_SERVERS", "2"), ("LOCKLAB_LATENCY", "redis=0,5ms")];
-    let stderr = stderr(&["oversell", STOP], &variables);
-    assert_eq!(stderr.lines().count(), 1, "{stderr}");
+    assert_eq!(errors(&["oversell", STOP], &variables), [""; 0]);
+}
+
+#[test]
+fn an_ambiguous_or_contradictory_value_is_rejected() {
+    assert_errors(&[
+        ("compare --base=500ms", ""),
+        ("retry --cap=50ms", ""),
+        ("compare --base=500ms --cap=100ms", "--cap is below --base (500ms)"),
+        ("compare --rate=1,050", "For one rate, write 1050"),
+        ("compare --rate=1,500", "For one rate, write 1500. For two, write 1/s,500"),
+        ("compare --rate=12,500/s", "write 12500/s"),
+        ("compare --rate=500,2,500", "write 2500"),
+        ("compare --rate=1.500", "Write 1500, or 1.5"),
+        ("compare --rate=1/s,500", ""),
+        ("compare --rate=1,0.5,0.250,10,100,200,400,1600", ""),
+        ("compare --work=0,05ms", "as in 0.05ms"),
+        ("compare --work=0,5ms --concurrency=1", ""),
+        ("compare --lock=safe --latency=redis=0,5ms", "--latency is a list"),
+        ("compare --latency=redis=0,5ms", ""),
+        ("compare --latency=redis=1,05ms", "--latency is a list"),
+        ("--latency=redis=0,5ms", "Write a decimal with a point"),
+    ]);
+}
+
+#[test]
+fn advise_rejects_the_flags_of_backends_that_it_does_not_test() {
+    for (arguments, expected) in [
+        ("--protect=booking --postgres-url=postgres://127.0.0.1:1/d", "runs no test"),
+        ("--protect=booking --latency=1ms", "runs no test"),
+        ("--protect=stock-in-redis --mysql-url=mysql://127.0.0.1:1/d", "tests only `atomic`"),
+    ] {
+        let error =
+            usage_error(&Vec::from_iter(["advise"].into_iter().chain(arguments.split(' '))));
+        assert!(
+            error.contains(&format!("has no effect, because this advice {expected}")),
+            "{error}"
+        );
+    }
 }

@@ -10,6 +10,7 @@ use strum::IntoStaticStr;
 use tokio::time::Duration;
 
 use super::{
+    flag_checks::LabFlag,
     output::OutputArgs,
     parsers::{any_duration, random, seed, ttl},
 };
@@ -192,6 +193,8 @@ pub struct AdviseOptions {
     pub holders: Option<u32>,
     /// Whether to print the detailed report.
     pub details: bool,
+    /// The typed flags that matter only if strategies are tested.
+    pub lab_flags: Vec<LabFlag>,
 }
 
 impl AdviseOptions {
@@ -260,6 +263,7 @@ impl AdviseOptions {
             target: flags.get_one("target").copied(),
             holders: flags.get_one("holders").copied(),
             details: flags.get_flag("details"),
+            lab_flags: Vec::new(),
         })
     }
 }

@@ -1,38 +1,47 @@
-//! Warnings about a valid command line that does not do what it seems to say. They are no errors,
-//! because scripts may pass such flags. Environment variables get none, since they may be set for
-//! other commands.
+//! Rejects a command line that parses, but would not do what it seems to say. Environment variables
+//! are exempt, since they may be set for other commands.
 
 mod suspect_values;
 mod unused_flags;
 mod workload;
 
-use clap::{ArgMatches, Command, parser::ValueSource};
+use clap::{Arg, ArgMatches, Command, error::ErrorKind, parser::ValueSource};
 
+pub use self::unused_flags::LabFlag;
 use self::workload::Workload;
 use super::Cli;
 
-/// The warnings for a parsed command line.
-pub(super) fn all(cli: &Cli, command: &Command, matches: &ArgMatches) -> Vec<String> {
-    // Its parent has warned already.
+/// Checks the typed flags. Returns those that configure a lab, for a command that learns only later
+/// which backends it needs.
+pub(super) fn check(
+    cli: &Cli,
+    command: &Command,
+    matches: &ArgMatches,
+) -> Result<Vec<LabFlag>, clap::Error> {
+    // Its parent has checked them.
     if cli.config.is_child {
-        return Vec::new();
+        return Ok(Vec::new());
     }
     let (name, matches) = matches.subcommand().unwrap_or(("serve", matches));
     let command = command.find_subcommand(name).unwrap_or(command);
-    let workload = Workload::new(name, cli, matches);
-    let typed = command.get_arguments().filter(|flag| is_typed(matches, flag.get_id().as_str()));
-    let warning = |flag: &clap::Arg| {
+    let workload = Workload::new(name, command, cli, matches);
+    let typed = || command.get_arguments().filter(|it| is_typed(matches, it.get_id().as_str()));
+    let problem = |flag: &Arg| {
         let long = flag.get_long()?;
         let unused = unused_flags::reason(flag, &workload).map(|it| format!("has no effect{it}"));
         let problem = unused.or_else(|| suspect_values::problem(flag, &workload))?;
-        Some(format!("--{long} {problem}"))
+        Some(format!("--{long} {problem}\n"))
     };
-    typed.filter_map(warning).collect()
+    let problems = Vec::from_iter(typed().filter_map(problem));
+    if !problems.is_empty() {
+        return Err(clap::Error::raw(ErrorKind::ArgumentConflict, problems.join("error: ")));
+    }
+    Ok(typed().filter_map(LabFlag::of).collect())
 }
 
 /// Whether the command line has this flag. An empty value counts as missing, because deployments
 /// pass unset variables as empty flags.
-fn is_typed(matches: &ArgMatches, id: &str) -> bool {
+pub(super) fn is_typed(matches: &ArgMatches, id: &str) -> bool {
     let mut values = matches.try_get_raw(id).into_iter().flatten().flatten();
     values.any(|text| !text.is_empty())
         && matches.value_source(id) == Some(ValueSource::CommandLine)

@@ -13,6 +13,7 @@ mod config;
 mod embed;
 mod environment;
 mod failover;
+mod flag_checks;
 mod flag_names;
 mod inherited_flags;
 mod latency;
@@ -34,9 +35,6 @@ mod server_process;
 mod sql_connection;
 mod suggestion;
 mod tls;
-mod warnings;
-
-use std::io::{self, Write};
 
 use clap::{ArgMatches, CommandFactory, FromArgMatches, Parser, Subcommand, error::ErrorKind};
 
@@ -56,6 +54,7 @@ pub use self::environment::{
     GithubActions, again, check_threads, reexec_with_clean_env, wants_ascii,
 };
 pub use self::failover::{FailoverArgs, FailoverPart};
+pub use self::flag_checks::LabFlag;
 #[doc(hidden)]
 pub use self::latency::{LATENCY_MAX_SECS, LatencyFlag};
 pub use self::leader::LeaderArgs;
@@ -164,11 +163,9 @@ impl Cli {
         cli.config.holds_format = HoldsFormat::from_matches(&matches);
         if let Some(Command::Scenario(scenario)) = &mut cli.command {
             flag_names::apply(scenario, &matches);
-            scenario.raise_default_cap(&matches);
+            scenario.fit_retry_defaults(&matches);
         }
-        for warning in warnings::all(&cli, &command, &matches) {
-            writeln!(io::stderr(), "locklab: {warning}").ok();
-        }
+        cli.config.advise.lab_flags = flag_checks::check(&cli, &command, &matches)?;
         Ok((cli, matches))
     }
 

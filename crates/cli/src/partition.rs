@@ -10,10 +10,6 @@ use locklab_shop::number;
 /// The maximum TTL and restart delay. Clients wait these out, with a one-minute timeout.
 const DURATION_MAX: Duration = Duration::from_secs(30);
 
-/// The parts that `--how` affects.
-const PARTS_USING_HOW: [PartName; 4] =
-    [PartName::Minority, PartName::Majority, PartName::EtcdMember, PartName::ZookeeperServer];
-
 /// Which parts `locklab partition` runs, and how servers fail in them.
 #[derive(Debug, Clone, Args)]
 pub struct PartitionArgs {
@@ -57,15 +53,6 @@ pub struct PartitionArgs {
     /// The flags of the report.
     #[command(flatten)]
     pub report: OutputArgs,
-}
-
-impl PartitionArgs {
-    /// Whether `--how` restricts the partition modes but affects none of the selected parts.
-    #[must_use]
-    pub fn ignores_how(&self) -> bool {
-        let is_every_way = How::value_variants().iter().all(|how| self.hows.contains(how));
-        !is_every_way && !self.parts.iter().any(|part| PARTS_USING_HOW.contains(part))
-    }
 }
 
 fn short_ttl(text: &str) -> Result<Duration, String> {

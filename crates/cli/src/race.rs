@@ -168,8 +168,7 @@ pub struct CrashArgs {
     #[arg(long, default_value = "2s", value_parser = predecessor::ttl)]
     pub ttl: Duration,
 
-    /// How long the lock holder works. This flag has no effect unless you also
-    /// set --ttl-edge
+    /// How long the lock holder works. This flag needs --ttl-edge
     #[arg(long, default_value = "3s", value_parser = predecessor::work)]
     pub work: Duration,
 
@@ -195,7 +194,8 @@ pub struct RetryArgs {
     #[arg(long, default_value_t = 10, value_parser = units)]
     pub stock: u64,
 
-    /// Maximum number of retries per client. The first attempt does not count as a retry
+    /// Maximum number of retries per client. The first attempt does not count as a retry. With
+    /// --wait, the default is no limit
     #[arg(long, default_value_t = 15, value_parser = number::between::<u32>(0, 100_000))]
     pub max_retries: u32,
 

@@ -1,6 +1,6 @@
 //! The scenario subcommands and their flags.
 
-use clap::{ArgMatches, Command, FromArgMatches, Subcommand, parser::ValueSource};
+use clap::{ArgMatches, Command, FromArgMatches, Subcommand};
 
 use super::{
     advise::AdviseArgs,
@@ -9,12 +9,14 @@ use super::{
     choose_ttl::ChooseTtlArgs,
     compare::CompareArgs,
     failover::FailoverArgs,
+    flag_checks::is_typed,
     leader::LeaderArgs,
     nemesis::NemesisArgs,
     partition::PartitionArgs,
     race::{CrashArgs, DeadlockArgs, OversellArgs, PauseArgs, RetryArgs},
     run_all::RunAllArgs,
 };
+use locklab_locks::wait::RetryPolicy;
 
 /// The scenarios that inject faults, and so never use the user's servers.
 const FAULT_INJECTING: [&str; 5] = ["check", "check-app", "failover", "nemesis", "partition"];
@@ -100,18 +102,30 @@ impl Scenario {
         let command = Self::augment_subcommands(Command::new("locklab").no_binary_name(true));
         let matches = command.try_get_matches_from(args).map_err(|error| error.to_string())?;
         let mut scenario = Self::from_arg_matches(&matches).map_err(|error| error.to_string())?;
-        scenario.raise_default_cap(&matches);
+        scenario.fit_retry_defaults(&matches);
         Ok(scenario)
     }
 
-    /// Raises a `--cap` that was not given to `--base`, which it would otherwise cut.
-    pub(super) fn raise_default_cap(&mut self, matches: &ArgMatches) {
+    /// Moves the defaults of retry flags out of the way of the typed ones, which they would cut.
+    pub(super) fn fit_retry_defaults(&mut self, matches: &ArgMatches) {
+        let Some((_, own)) = matches.subcommand() else { return };
         if let Self::Retry(RetryArgs { base, cap, .. })
         | Self::Compare(CompareArgs { base, cap, .. }) = self
-            && let Some((_, own)) = matches.subcommand()
-            && own.value_source("cap") != Some(ValueSource::CommandLine)
         {
-            *cap = (*cap).max(*base);
+            if !is_typed(own, "cap") {
+                *cap = (*cap).max(*base);
+            } else if !is_typed(own, "base") {
+                *base = (*base).min(*cap);
+            }
+        }
+        match self {
+            Self::Retry(args) if args.wait.is_some() && !is_typed(own, "max_retries") => {
+                args.max_retries = u32::MAX;
+            }
+            Self::Compare(args) if is_typed(own, "wait") && !is_typed(own, "retry") => {
+                args.retry.retain(|policy| *policy != RetryPolicy::None);
+            }
+            _ => {}
         }
     }
 }

@@ -167,11 +167,13 @@ async fn report(
     let assumed = decision.assumed().map(|it| format!(" Assumed: {it}")).unwrap_or_default();
     let advice = &decision.advice;
     let answer = Some(format!("{} {}{assumed}", advice.sentence(), advice.reason));
-    if !runs_tests(decision, is_detailed) {
+    let needed = if runs_tests(decision, is_detailed) { needed } else { &[] };
+    let needed = Vec::from_iter(needed.iter().copied().map(Into::into));
+    flags::require_use(&config.advise, &needed, decision).map_err(ScenarioError::Usage)?;
+    if needed.is_empty() {
         return Ok((Report { answer, parts, ..Report::new("advise") }, None));
     }
 
-    let needed = Vec::from_iter(needed.iter().copied().map(Into::into));
     let harness = match Harness::open(config, &needed, compare::records(measurements::RACE)).await {
         Ok(harness) => harness,
         Err(error) if error.exit() == EXIT_USAGE => return Err(error),

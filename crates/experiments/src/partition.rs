@@ -94,11 +94,6 @@ pub async fn run(config: &Config, args: &PartitionArgs) -> Result<Report, Scenar
             --restart-delay to 0, or to at least the TTL";
         return Err(ScenarioError::Usage(text.to_owned()));
     }
-    if args.ignores_how() {
-        let text = "--how has no effect on the selected parts. Remove it, or select --part \
-                    minority, majority, etcd-member or zookeeper-server";
-        return Err(ScenarioError::Usage(text.to_owned()));
-    }
     need_ttl(StrategyId::Redlock.into(), args.ttl)?;
     let mut report = Report::new("partition");
     let servers = Mutex::default();

@@ -15,29 +15,6 @@ use crate::support::{
     sql_servers::{MySql, Postgres},
 };
 
-/// Who has typed a flag that does nothing hears of it, and the command goes on.
-#[test]
-fn ignored_flag_warns_and_does_not_fail() {
-    for (arguments, warning) in [
-        (&["crash", "--work=1s"][..], "--work has no effect without --ttl-edge"),
-        (&["nemesis", "--redis-url=redis://127.0.0.1:1"], "--redis-url has no effect"),
-        (&["--postgres-url=postgres://127.0.0.1:1/d", "failover"], "--postgres-url has no effect"),
-        (
-            &["oversell", "--embed=cluster"],
-            "--embed has no effect, because `locklab oversell` always chooses",
-        ),
-        (&["oversell", "--otlp-endpoint=http://127.0.0.1:1"], "`locklab oversell` sends no traces"),
-        (&["oversell", "--embed="], ""),
-    ] {
-        // Without a server, it ends soon.
-        let output = command(arguments).env("PATH", "/nowhere").output().unwrap();
-        let stderr = text(&output.stderr);
-        assert_eq!(output.status.code(), Some(2), "{arguments:?}: {stderr}");
-        assert!(stderr.contains(warning), "{arguments:?}: {stderr}");
-        assert_eq!(stderr.contains("no effect"), !warning.is_empty(), "{arguments:?}: {stderr}");
-    }
-}
-
 /// `locklab advise` had a list of kinds of servers under this name.
 #[test]
 fn renamed_flag_keeps_its_old_name() {
@@ -50,7 +27,6 @@ fn renamed_flag_keeps_its_old_name() {
     };
     advised(&["--servers=redis,postgres"]);
     advised(&["--servers", "redis"]);
-    advised(&["--servers=2"]);
 }
 
 /// Products last until they are deleted. Load tests set an expiry for theirs.

@@ -60,7 +60,9 @@ async fn retry_states_each_setting() {
         ("--retry=jitter --base=3ms", "all 1ms 2s jitter 3ms 5s 120s 15"),
         ("--retry=fixed --base=6s --stock=2 --max-retries=0", "all 1ms 2s fixed 6s 6s 45s 0"),
         ("--retry=jitter --cap=1s", "all 1ms 2s jitter 100ms 1s 60s 15"),
-        ("--retry=jitter --wait=8s", "all 1ms 2s jitter 100ms 5s 8s 15"),
+        ("--retry=jitter --wait=8s", "all 1ms 2s jitter 100ms 5s 8s no limit"),
+        ("--retry=jitter --wait=8s --max-retries=2", "all 1ms 2s jitter 100ms 5s 8s 2"),
+        ("--retry=jitter --cap=50ms", "all 1ms 2s jitter 50ms 50ms 45.75s 15"),
         ("--retry=jitter --max-retries=2", "all 1ms 2s jitter 100ms 5s 55s 2"),
     ];
     assert_stated(&["retry", "--concurrency=2"], 3, &cases).await;

@@ -1,27 +1,53 @@
-//! Values that are valid, but probably not what the user meant. Each problem follows "--flag".
+//! Values that parse, but contradict another flag or are ambiguous. Each problem follows "--flag".
 
 use clap::Arg;
-use tokio::time::Duration;
 
-use super::{is_typed, workload::Workload};
+use super::workload::Workload;
 use crate::{CompareArgs, RetryArgs, Scenario};
 use locklab_locks::duration;
 
-/// `None` if the value is plausible.
+/// In a list such as `50,500`, a rate is at most this many times the one before it.
+const RATE_STEP_MAX: u32 = 20;
+
+/// `None` if the value is clear.
 pub(super) fn problem(flag: &Arg, run: &Workload<'_>) -> Option<String> {
     let id = flag.get_id().as_str();
     let values = run.matches.get_raw(id)?.map(|it| it.to_string_lossy());
     let text = Vec::from_iter(values).join(",");
+    let items = Vec::from_iter(text.split(',').map(str::trim));
+    let split = |is_one: &dyn Fn(&str, &str) -> bool| {
+        let pair = items.windows(2).find(|pair| {
+            let is_adjacent = pair[0].ends_with(|it: char| it.is_ascii_digit())
+                && pair[1].starts_with(|it: char| it.is_ascii_digit());
+            is_adjacent && (has_leading_zero(pair[1]) || is_one(pair[0], pair[1]))
+        })?;
+        Some((pair[0], pair[1]))
+    };
+    let decimal = |(whole, fraction): (&str, &str)| {
+        format!(
+            "is a list, so {whole},{fraction} means {whole} and {fraction}. Write a decimal with \
+             a point, as in {whole}.{fraction}"
+        )
+    };
     match id {
         "cap" => cap_below_base(run),
-        "duration" => duration_without_unit(&text, run),
-        "latency" => split_number(&text).or_else(|| idle_latency(&text, run)),
-        // Inherited lists hold URLs, which may have passwords.
-        _ if flag.get_value_delimiter().is_some() && !flag.is_global_set() => split_number(&text),
+        "rate" if run.command == "compare" => split(&is_thousands).map(|(one, other)| {
+            format!(
+                "is a list, so {one},{other} is ambiguous. For one rate, write {one}{other}. For \
+                 two, write {one}/s,{other}"
+            )
+        }),
+        "work" | "delay" => split(&|_, _| false).map(decimal),
+        "latency" => {
+            // An item without a name applies to the backends that no other item names.
+            let is_idle = run.backends().all(|it| run.config.latency.names(it));
+            split(&|_, _| is_idle).map(decimal)
+        }
         _ => None,
     }
 }
 
+/// A default `--base` or `--cap` has given way to the other by now.
 fn cap_below_base(run: &Workload<'_>) -> Option<String> {
     let (Scenario::Retry(RetryArgs { base, cap, .. })
     | Scenario::Compare(CompareArgs { base, cap, .. })) = run.scenario?
@@ -29,40 +55,21 @@ fn cap_below_base(run: &Workload<'_>) -> Option<String> {
         return None;
     };
     (cap < base).then(|| {
-        let [base, cap] = [*base, *cap].map(duration::format);
-        format!("is below --base ({base}), so no retry waits longer than {cap}")
+        let base = duration::format(*base);
+        format!("is below --base ({base}), so no retry would wait that long. Raise or remove --cap")
     })
 }
 
-/// A load or fault duration below one second is probably a mistake.
-fn duration_without_unit(text: &str, run: &Workload<'_>) -> Option<String> {
-    let is_long_run = run.command == "nemesis" || is_typed(run.matches, "rate");
-    let is_short = run.values("duration").any(|it: Duration| it < Duration::from_secs(1));
-    (is_long_run && is_short && text.parse::<f64>().is_ok())
-        .then(|| format!("has no unit, so it means {text} ms. For seconds, write {text}s"))
+/// An item such as `050` is the rest of a number that has a comma.
+fn has_leading_zero(item: &str) -> bool {
+    matches!(item.as_bytes(), [b'0', b'0'..=b'9', ..])
 }
 
-/// A list with an item such as `050`, which is the rest of a number that has a comma.
-fn split_number(list: &str) -> Option<String> {
-    let items = Vec::from_iter(list.split(','));
-    let is_split = |pair: &&[&str]| {
-        pair[0].ends_with(|it: char| it.is_ascii_digit())
-            && matches!(pair[1].as_bytes(), [b'0', b'0'..=b'9', ..])
-    };
-    let pair = items.windows(2).find(is_split)?;
-    Some(format!(
-        "is a list, so {0},{1} means {0} and {1}. Write a number without a comma",
-        pair[0], pair[1]
-    ))
-}
-
-/// An item of `--latency` that applies to no backend in use.
-fn idle_latency(list: &str, run: &Workload<'_>) -> Option<String> {
-    let is_idle = |item: &&str| match item.split_once('=') {
-        Some((name, _)) => run.backends().all(|it| <&str>::from(it) != name.trim()),
-        None => run.backends().all(|it| run.config.latency.names(it)),
-    };
-    let item = list.split(',').map(str::trim).filter(|it| !it.is_empty()).find(is_idle)?;
-    let hint = if item.contains('=') { "" } else { ". Write a decimal with a point, as in 0.5ms" };
-    Some(format!("has the item {item}, which applies to no backend that this run uses{hint}"))
+/// Whether two rates look more like one with a thousands separator, as `1,500` and `12,500` do.
+fn is_thousands(one: &str, other: &str) -> bool {
+    let digits = other.split(['.', '/']).next().filter(|it| it.len() == 3);
+    match (one.parse::<u32>(), digits.map(str::parse::<u32>)) {
+        (Ok(one), Some(Ok(other))) => one < 10 || other > one.saturating_mul(RATE_STEP_MAX),
+        _ => false,
+    }
 }

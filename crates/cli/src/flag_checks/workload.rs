@@ -15,6 +15,7 @@ use locklab_shop::{
 pub(super) struct Workload<'a> {
     /// The name of the subcommand.
     pub command: &'a str,
+    definition: &'a clap::Command,
     pub config: &'a Config,
     pub scenario: Option<&'a Scenario>,
     /// The flags of the subcommand, and those that it inherits.
@@ -24,7 +25,12 @@ pub(super) struct Workload<'a> {
 }
 
 impl<'a> Workload<'a> {
-    pub fn new(command: &'a str, cli: &'a Cli, matches: &'a ArgMatches) -> Self {
+    pub fn new(
+        command: &'a str,
+        definition: &'a clap::Command,
+        cli: &'a Cli,
+        matches: &'a ArgMatches,
+    ) -> Self {
         let config = &cli.config;
         let scenario = match &cli.command {
             Some(Command::Scenario(scenario)) => Some(scenario),
@@ -41,7 +47,12 @@ impl<'a> Workload<'a> {
             }
             _ => config.named_strategies.clone(),
         };
-        Self { command, config, scenario, matches, strategies }
+        Self { command, definition, config, scenario, matches, strategies }
+    }
+
+    /// Whether the command itself has a flag with this id.
+    pub fn has_flag(&self, id: &str) -> bool {
+        self.definition.get_arguments().any(|it| it.get_id() == id && !it.is_global_set())
     }
 
     /// Whether the command opens a lab of its own.
@@ -75,6 +86,10 @@ impl<'a> Workload<'a> {
             "partition" => self.values("parts").any(|it| of_partition(it).contains(&backend)),
             _ => self.may_run(|it| [it.row().backend, it.row().store.into()].contains(&backend)),
         }
+    }
+
+    pub fn uses_every_backend(&self) -> bool {
+        Backend::VARIANTS.iter().all(|it| self.uses(*it))
     }
 
     /// The backends that the run may use.

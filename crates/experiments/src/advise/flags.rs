@@ -2,9 +2,11 @@
 
 use super::{
     case::{Setting, typed_settings},
+    decision::Decision,
     questions::{Answer, RESOURCE},
 };
 use locklab_cli::{AdviseArgs, AdviseOptions};
+use locklab_shop::strategy_key::StrategyKey;
 
 /// What all flags set, in the order in which it applies.
 pub fn given_settings(args: &AdviseArgs, options: &AdviseOptions) -> Vec<Setting> {
@@ -38,6 +40,27 @@ pub fn validate(options: &AdviseOptions, resource: &Answer) -> Result<(), String
         "--{flag} does not apply to `--{protect} {}`. Remove it, or use {}",
         resource.word,
         fitting.join(" or ")
+    ))
+}
+
+/// Rejects a typed flag for a backend on which none of the `tested` strategies runs.
+pub fn require_use(
+    options: &AdviseOptions,
+    tested: &[StrategyKey],
+    decision: &Decision,
+) -> Result<(), String> {
+    let Some(flag) = options.lab_flags.iter().find(|it| !it.is_used_by(tested)) else {
+        return Ok(());
+    };
+    let names = Vec::from_iter(tested.iter().map(|it| format!("`{}`", it.row().name)));
+    let tests = match names.is_empty() {
+        true => "runs no test".to_owned(),
+        false => format!("tests only {}", names.join(", ")),
+    };
+    Err(format!(
+        "--{} has no effect, because this advice {tests}. Run it without that flag: `{}`",
+        flag.name,
+        decision.command()
     ))
 }
 

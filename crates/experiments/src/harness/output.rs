@@ -110,9 +110,7 @@ async fn run_and_print<D: Document>(
         report.mark_stopped();
     }
     let mut heading = String::new();
-    if !config.latency.is_empty() && report.report().servers.is_empty() {
-        writeln!(io::stderr(), "locklab: --latency had no effect, because no test ran").ok();
-    } else if !config.latency.is_empty() {
+    if !config.latency.is_empty() && !report.report().servers.is_empty() {
         heading = format!("Added latency per round trip: {}\n\n", config.latency.describe());
     }
     Ok(emit(report.result(), report, output, |report, width| heading + &render(report, width)))
