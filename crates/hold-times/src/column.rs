@@ -78,9 +78,7 @@ impl Column {
     }
 
     pub fn into_hold_times(mut self, options: Options<'_>) -> Result<HoldTimes, String> {
-        if heading::is_statistic(&self.heading) {
-            return Err(format!("{} is a statistic of many holds. {SINGLE_HOLDS}", self.name));
-        }
+        self.reject_statistic()?;
         let decimal_mark = self.decimal_mark(options.decimal_mark)?;
         let has_unit = |has: bool| {
             self.cells.iter().any(|(_, cell)| matches!(cell, Ok(it) if it.unit.is_some() == has))
@@ -145,6 +143,13 @@ impl Column {
         }
         let Self { name: column, skipped, .. } = self;
         Ok(HoldTimes { millis, sorted, median, rows, column, unit: described, skipped })
+    }
+
+    pub fn reject_statistic(&self) -> Result<(), String> {
+        if heading::is_statistic(&self.heading) {
+            return Err(format!("{} is a statistic of many holds. {SINGLE_HOLDS}", self.name));
+        }
+        Ok(())
     }
 
     /// How many holds a line stands for.

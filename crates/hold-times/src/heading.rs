@@ -120,7 +120,9 @@ pub(super) fn has_damaged_unit(text: &str) -> bool {
     text.match_indices(['s', 'S']).any(|(at, _)| {
         let mut before = text[..at].chars().rev();
         let is_damaged = match (before.next(), before.next()) {
-            (Some('µ' | 'μ' | 'Μ'), earlier) => earlier.is_some_and(|it| !it.is_ascii()),
+            (Some('µ' | 'μ' | 'Μ'), earlier) => {
+                earlier.is_some_and(|it| it.is_alphabetic() && !it.is_ascii())
+            }
             (Some('_'), earlier) => earlier.is_none_or(|it| !it.is_alphanumeric()),
             (Some(sign), _) if sign.is_ascii() => "?;*".contains(sign),
             (Some(sign), _) => !sign.is_whitespace() && !"’（".contains(sign),

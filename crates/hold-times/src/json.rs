@@ -152,17 +152,21 @@ fn members(text: &str, options: Options<'_>, column: &mut Column) -> Result<(), 
     let index = heading::select(&candidates, options.column, "JSON field")?;
     let names = Vec::from_iter(numeric.keys().map(String::as_str));
     let name = names[index];
+    (column.name, column.heading) = (quote(name), name.to_owned());
+    column.is_alone = names.len() == 1;
+    column.reject_statistic()?;
     let counts = CountColumns::find(&names, |it| it != index, options)?;
     for object in objects(text) {
         let (line, object) = object?;
-        let count = counts.read(line, names.len(), |it| text_of(object.get(names[it])))?;
-        column.counts.extend(count.map(|count| (line, count)));
-        column.push(line, text_of(object.get(name)));
+        let cell = text_of(object.get(name));
+        if is_number(&cell) {
+            let count = counts.read(line, names.len(), |it| text_of(object.get(names[it])))?;
+            column.counts.extend(count.map(|count| (line, count)));
+        }
+        column.push(line, cell);
         if is_failed(&object) {
             column.failed.push(line);
         }
     }
-    (column.name, column.heading) = (quote(name), name.to_owned());
-    column.is_alone = names.len() == 1;
     Ok(())
 }

@@ -38,6 +38,8 @@ pub(super) fn read(text: &str, options: Options<'_>) -> Result<Column, String> {
     let metric = metric.filter(|_| value.is_some() && options.column != Some("value"));
     let index = metric.and(value).map_or_else(|| layout.select(options), Ok)?;
     let mut column = layout.column(index)?;
+    // Before the rows, so that no other flag is asked for in vain.
+    column.reject_statistic()?;
     let units = layout.unit_column(index);
     let markers = Marker::among(names.iter().copied().zip(0..));
     let counts =
@@ -69,8 +71,10 @@ pub(super) fn read(text: &str, options: Options<'_>) -> Result<Column, String> {
             None if matches!(label, Label::Statistic) => statistics += 1,
             None => statistics = 0,
         }
-        let count = counts.read(row.line, row.cells.len(), |it| row.cell(it))?;
-        column.counts.extend(count.map(|count| (row.line, count)));
+        if value.is_some() {
+            let count = counts.read(row.line, row.cells.len(), |it| row.cell(it))?;
+            column.counts.extend(count.map(|count| (row.line, count)));
+        }
         let mut present = markers.iter().take_while(|(_, it)| *it < row.cells.len());
         if present.any(|(marker, it)| marker.is_failure(row.cell(*it))) {
             column.failed.push(row.line);

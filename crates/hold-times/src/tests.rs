@@ -30,6 +30,7 @@ const EQUIVALENT: &[&str] = &[
     "hold_us\n12500\n750\n1900000\n",
     "holdNanos\n12500000\n750000\n1900000000\n",
     "Hold [µs]\n12500\n750\n1900000\n",
+    "Hold （µs）\n12500\n750\n1900000\n",
     "# hold_s\n1.25e-02\n7.5e-04\n1.9e+00\n",
     "id,hold\n,(s)\n1,0.0125\n2,0.00075\n3,1.9\n",
     "elapsed,status\n12.5,200\n0,200\n0.75,200\n1900,200\n",
@@ -210,7 +211,8 @@ fn a_count_column_is_a_weight_only_if_the_flag_says_so() {
             assert_eq!(read_counted(&text, "none").unwrap().millis, [10.0, 99.0, 305.0]);
         }
     }
-    let grouped = read_counted("hold,count\n10,\"9,900\"\n300,100\nTotal,10000\n", "2").unwrap();
+    let grouped =
+        read_counted("hold,count\n10,\"9,900\"\n300,100\nn/a,\nTotal,10000\n", "2").unwrap();
     assert_eq!((grouped.millis.len(), grouped.rows, grouped.median), (10_000, 2, 10.0));
     for (count, cause) in
         [("", "a whole number"), ("2.5", "a whole number"), ("2000001", "limit of 2000000")]
