@@ -77,7 +77,7 @@ fn value(flag: &Arg) -> String {
     let value = match flag.get_long().unwrap() {
         "log" => return STOP.to_owned(),
         "listen" => "127.0.0.1:1",
-        "embed" => "redis",
+        "embed" => "cluster",
         "waiter-limit" => "off",
         "redis-mode" => "pooled",
         "redis-replicas-acked" | "latency" => "1",

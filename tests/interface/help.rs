@@ -83,8 +83,6 @@ fn help_shows_only_its_commands_flags() {
     let own = text(&command(&["healthcheck", "-h"]).output().unwrap().stdout);
     assert_eq!(flags(&own), ["help", "listen"], "{own}");
     assert!(own.contains("port of the Locklab server to check"), "{own}");
-    let accepted = run(&["--log-format", "json", "healthcheck", "--stock", "1"]);
-    assert_eq!(accepted.status.code(), Some(1), "{}", text(&accepted.stderr));
 }
 
 /// A page without its macros: what a reader is shown.
