@@ -31,7 +31,7 @@ function inconclusiveReason(metrics, { load, mistake, retry }) {
   if (load.isRamp && factsOf(metrics).purchases > 0 && crossed.some(({ metric }) => metric === 'vus_done')) {
     return 'a second client never bought. Raise the --stage target, or hold it for a second stage';
   }
-  if (crossed.every(({ metric }) => metric === 'mistake_overlaps')) {
+  if (mistake && crossed.every(({ metric }) => /^(mistake_overlaps|missed_races)/.test(metric))) {
     const { fenced } = factsOf(metrics).outcomes;
     if (fenced > 0) {
       return `none oversold, because the data store rejected ${counted(fenced, 'stale write')}. ` +
