@@ -604,6 +604,8 @@ services:
       K6_PROMETHEUS_RW_PUSH_INTERVAL: 1s
       # No telemetry.
       K6_NO_USAGE_REPORT: "true"
+      # Go does not read `mem_limit`, and would let garbage grow beyond it.
+      GOMEMLIMIT: 3GiB
     depends_on:
       # Only the active profile's Locklab starts, and it waits for its backends.
       app: &chosen

@@ -22,6 +22,9 @@ spec:
         value: safe
       - name: K6_NO_USAGE_REPORT
         value: "true"
+      # Go does not read the memory limit below, and would let garbage grow beyond it.
+      - name: GOMEMLIMIT
+        value: 3GiB
       # Add these to show the run on the k6 dashboard. The Prometheus in the `monitoring` namespace then needs
       # `enableRemoteWriteReceiver: true`.
       #
