@@ -29,6 +29,7 @@ mod kind_hint;
 mod last_millisecond;
 mod limit_trials;
 mod lock_profile;
+mod owner_token;
 mod parallelism;
 mod profiling_run;
 mod progress_probe;

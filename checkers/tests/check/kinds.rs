@@ -97,10 +97,27 @@ async fn a_lock_is_no_run_once_guard() {
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
+async fn tokens_that_differ_only_in_the_process_id_are_a_mistake() {
+    for (form, expected) in [
+        ("{pid}", 1),
+        ("worker-{pid}:1", 1),
+        ("{host}:{pid}", 0),
+        ("10.1.2.3:{pid}", 0),
+        ("{count}:{pid}", 0),
+    ] {
+        let worker = handwritten(&format!("owner {form}"), LONG_TTL_MS);
+        let (code, report) = report(&["--only=late-release", SHORT_PATIENCE], &worker).await;
+        let is_named = report.to_string().contains("only in the process id");
+        assert_eq!((code, is_named), (expected, expected == 1), "{form}: {report:#}");
+    }
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn suspicious_tokens_and_ttls_get_a_warning() {
     for (lock, ttl_ms, warning) in [
-        ("owner pid", LONG_TTL_MS, "the process id"),
-        ("owner second", LONG_TTL_MS, "the current second"),
+        ("owner {second}", LONG_TTL_MS, "the current second"),
         ("correct", 2_000_000, "If you meant 2000 ms"),
     ] {
         let (code, report) = report(&["--only=held"], &handwritten(lock, ttl_ms)).await;
@@ -132,6 +149,6 @@ async fn a_ttl_on_a_hash_field_is_a_lease() {
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn a_short_lease_in_whole_seconds_gets_a_warning() {
-    let (_, report) = report(&["--only=release"], &handwritten("owner second", 1_000)).await;
+    let (_, report) = report(&["--only=release"], &handwritten("owner {second}", 1_000)).await;
     assert!(report.to_string().contains("a time in whole seconds"), "{report:#}");
 }

@@ -50,6 +50,27 @@ async fn uncheckable_worker_is_rejected_with_a_reason() {
 }
 
 #[tokio::test]
+async fn a_command_that_redis_lacks_is_named_with_the_server() {
+    for place in ["release", "script", "transaction"] {
+        let worker = handwritten(&format!("uses_missing_command {place}"), LONG_TTL_MS);
+        let output = run(&[], &worker).await;
+        let error = text(&output.stderr);
+        let (_, server) = error.split_once("NOSUCH, which the embedded ").unwrap_or_default();
+        let has_version = server.split(' ').nth(1).is_some_and(|it| it.contains('.'));
+        assert!(output.status.code() == Some(2) && has_version, "{place}: {error}");
+    }
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_renewal_that_redis_lacks_is_no_pass() {
+    let worker = handwritten("uses_missing_command renewal", 3_000);
+    let (code, report) = report(&["--only=late-renewal"], &worker).await;
+    assert!(code == 2 && report.to_string().contains("NOSUCH, which"), "{report:#}");
+}
+
+#[tokio::test]
 async fn a_key_that_changes_during_the_check_is_inconclusive() {
     let counter = tempfile::NamedTempFile::new().unwrap();
     let worker = handwritten(&format!("key_changes {}", counter.path().display()), LONG_TTL_MS);

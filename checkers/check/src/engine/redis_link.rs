@@ -1,6 +1,10 @@
 //! A client's connection to Redis through a proxy: pairs commands with their replies, and tells
 //! which commands are steps.
 
+pub(crate) mod missing_command;
+
+use std::collections::BTreeSet;
+
 use redis::Value;
 use tokio::{
     net::TcpStream,
@@ -62,13 +66,15 @@ pub(crate) struct Link {
     is_subscribed: bool,
     /// The commands since `MULTI`, as one step.
     transaction: Option<Command>,
+    /// The commands that the scripts of this connection call.
+    scripted: BTreeSet<String>,
 }
 
 impl Link {
     pub(crate) fn new(client: TcpStream, server: TcpStream) -> Self {
         let client = Connection::new(client);
         let server = Connection::new(server);
-        Self { client, server, is_subscribed: false, transaction: None }
+        Self { client, server, is_subscribed: false, transaction: None, scripted: BTreeSet::new() }
     }
 
     /// Accepts commands and replies of up to this many bytes.

@@ -10,6 +10,7 @@ use crate::{
         inconclusive::{Fallible, Inconclusive, inconclusive},
         isolation,
         redis_command::KeyId,
+        redis_link::missing_command,
         text::shorten,
         timestamps::{self, Timestamp},
     },
@@ -180,7 +181,6 @@ async fn profile_uncontended(case: &mut Case<'_>) -> Fallible<Profile> {
         return inconclusive("the worker needs a replica");
     }
     let held = keys(case).await?;
-    let process_ids = worker.process.ids();
     let cost = worker.cost();
     let completed = worker.run_to_completion().await;
     if worker.get(|it| it.steps.is_empty() && it.violation.is_none()) {
@@ -239,7 +239,7 @@ async fn profile_uncontended(case: &mut Case<'_>) -> Fallible<Profile> {
         case.profile.keys.is_empty() || keys.iter().all(|key| case.profile.keys.contains(key));
     let has_second_resolution = times.iter().any(|time| time.has_second_resolution);
     let needs_clock = case.args.ttl.or(deadline).is_some() || has_second_resolution;
-    let mut warnings = warnings(case.args, &values, key_ttl, &process_ids);
+    let mut warnings = warnings(case.args, &values, key_ttl);
     if has_second_resolution && ttl.is_some_and(|ttl| ttl <= Duration::from_secs(1)) {
         warnings.push(
             "The lock stores a time in whole seconds. If that ends the lease, a lease of 1 s or \
@@ -280,22 +280,8 @@ fn stored_deadline(values: &[&Key], history: &History) -> Option<Duration> {
     leases.filter(|lease| *lease >= TTL_MIN).min()
 }
 
-fn warnings(
-    args: &CheckArgs,
-    values: &[&Key],
-    ttl: Option<Duration>,
-    process_ids: &[i32],
-) -> Vec<String> {
+fn warnings(args: &CheckArgs, values: &[&Key], ttl: Option<Duration>) -> Vec<String> {
     let mut warnings = Vec::new();
-    let is_process_id =
-        |key: &&Key| key.content.parse().is_ok_and(|id: i32| id > 1 && process_ids.contains(&id));
-    if values.iter().any(is_process_id) {
-        warnings.push(
-            "The owner token is the process id. Other hosts and containers reuse it, \
-             and can then release this lock. Use a random token."
-                .to_owned(),
-        );
-    }
     let is_current_second = |key: &&Key| {
         key.content.parse::<u64>().is_ok()
             && timestamps::find(&key.content)
@@ -341,9 +327,7 @@ fn lock_keys(held: &Keys, released: &Keys, earlier: &[KeyId]) -> Vec<KeyId> {
 
 pub(crate) async fn version(case: &Case<'_>) -> ServerVersion {
     let info = ask::<redis::InfoDict>(&case.redis.primary, &["INFO", "server"]).await.ok();
-    let named = [("Valkey", "valkey_version"), ("Redis", "redis_version")].into_iter().find_map(
-        |(product, field)| Some(format!("{product} {}", info.as_ref()?.get::<String>(field)?)),
-    );
+    let named = info.as_ref().and_then(missing_command::product);
     ServerVersion { backend: "redis", version: named.unwrap_or_else(|| "unknown".to_owned()) }
 }
 

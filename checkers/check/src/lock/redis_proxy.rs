@@ -198,6 +198,7 @@ impl<'a> Relay<'a> {
         let Some(command) = self.link.step(command) else {
             self.await_partition_heal().await?;
             let reply = self.link.exchange(&frame.bytes, false).await?;
+            self.link.require_known(&frame.value, &reply.value).await?;
             let is_setup = !self.link.in_transaction();
             if is_setup {
                 self.queued.clear();
@@ -348,6 +349,7 @@ impl<'a> Relay<'a> {
             it.steps[index].reply =
                 Some(Reply { at: it.last_received, text, is_error, is_real: true, changes });
         });
+        self.link.require_known(&frame.value, &reply.value).await?;
         Ok(reply.bytes)
     }
 }

@@ -19,7 +19,7 @@ use crate::{
     lock::{
         args::CheckArgs,
         evidence::Outcome,
-        limit_trials, profiling_run,
+        limit_trials, owner_token, profiling_run,
         progress_probe::FreeStates,
         rate, refusal_hints,
         report_card::ReportCard,
@@ -109,6 +109,7 @@ async fn check_lock(
         };
         join(searched, cut_short.run_until_cancelled(limits)).await;
         search.retry_alone().await;
+        check_owner_token(&context, &mut search.results).await;
     })
     .await;
 
@@ -150,6 +151,20 @@ async fn check_lock(
     report.answer = Some(card.answer());
     report.parts = card.parts();
     Ok(report)
+}
+
+/// Adds a late release that only containers would show. A run-once guard has no owner.
+async fn check_owner_token(context: &Context<'_>, results: &mut SearchResults) {
+    let trial = Trial::LateRelease;
+    let applies = context.args.trials().contains(&trial) && !context.args.once;
+    if !applies || results.is_cut_short || results.findings.contains_key(&trial) {
+        return;
+    }
+    let compare = async || owner_token::shared_in_containers(context).await;
+    match context.retry_if_inconclusive(trial, compare).await {
+        Ok(run) => run.into_iter().for_each(|run| results.keep_if_simplest(run)),
+        Err(_) => context.note_gap("the run that compares two owner tokens had no result"),
+    }
 }
 
 /// Fencing does not withstand a pause if the search has found one that reverses the tokens.

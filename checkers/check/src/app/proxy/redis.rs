@@ -97,6 +97,7 @@ pub(super) async fn relay(
         let is_measured = is_measurable && may_write && session.is_pausable();
         let before = if is_measured { write_count(&mut link).await? } else { None };
         let response = link.exchange(&frame.bytes, is_blocking).await?;
+        link.require_known(&frame.value, &response.value).await?;
         if before.is_some() {
             session.record_write(write_count(&mut link).await? != before);
         }
