@@ -73,10 +73,10 @@ pub(crate) enum Anomaly {
     /// A deadlock: the two take the same locks in opposite orders.
     #[strum(to_string = "Lock order")]
     LockOrder,
-    /// A deadlock in MySQL: both lock a row that does not exist, and then insert it.
+    /// A deadlock in MySQL: both lock a missing row or a range of rows, and then insert there.
     #[strum(to_string = "Gap lock")]
     GapLock,
-    /// A deadlock: both hold a shared lock on a row, and then want to write it.
+    /// A deadlock: both hold a shared lock on the same rows, and then want to write there.
     #[strum(to_string = "Lock upgrade")]
     LockUpgrade,
     /// The database aborted a transaction in a conflict, and the code did not retry it.
@@ -134,6 +134,8 @@ const ANOMALIES: &[(Anomaly, Detector)] = &[
     (Anomaly::LockUpgrade, InDeadlock(deadlock::lock_upgrade)),
     (Anomaly::LockOrder, InDeadlock(deadlock::lock_order)),
     (Anomaly::LockOrder, InDeadlock(deadlock::table_order)),
+    (Anomaly::GapLock, InDeadlock(deadlock::range_lock)),
+    (Anomaly::LockUpgrade, InDeadlock(deadlock::shared_rows)),
     (Anomaly::StaleCache, InCycle(cycle::stale_cache)),
     (Anomaly::InterleavedWrites, InCycle(cycle::row_and_key)),
     (Anomaly::UncheckedResult, InCycle(locks::ignored_refusal)),

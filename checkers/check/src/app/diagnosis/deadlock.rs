@@ -9,7 +9,11 @@ use crate::app::{
     model::{
         history::Event,
         overlap::{Access, Overlap, overlap},
-        statement::{parsed::Statement, reply::Conflict, sql_facts::Kind},
+        statement::{
+            parsed::Statement,
+            reply::Conflict,
+            sql_facts::{Aggregate, Kind},
+        },
         step::StepIndex,
         verdict::Verdict,
     },
@@ -180,6 +184,74 @@ pub(super) fn lock_upgrade(
     };
     let explanation = Explanation::new(cause, Advice::LockFirst);
     Some(explanation.at(&[own, cycle[0]]).beside([rival, cycle[1]]))
+}
+
+/// Both lock a range of a table by reading it, and then insert into that range.
+///
+/// ```text
+/// A: SELECT max FOR SHARE,                                      INSERT
+/// B:                       SELECT max FOR SHARE, INSERT (waits)
+/// ```
+pub(super) fn range_lock(
+    run @ FailedRun { timeline, .. }: FailedRun<'_>,
+    cycle: Waits,
+) -> Option<Explanation> {
+    let are_inserts = cycle.iter().all(|it| timeline[*it].statement.is_insert());
+    let [own, rival] = locking_reads(timeline, cycle, |_| are_inserts)?;
+    let read = &timeline[own].statement;
+    // `FOR UPDATE` is no fix, because exclusive locks on one gap do not exclude each other.
+    let is_running_number =
+        read.facts.aggregates.contains(&Aggregate::Max) && !run.is_skipped_serially(cycle[0]);
+    let advice = if is_running_number { Advice::CounterRow } else { Advice::LockCommonRow };
+    let cause = format!(
+        "Each read locked a range of {}, with the gaps between its rows, and each blocks the other's insert.",
+        timeline[cycle[0]].statement.target.as_ref()?
+    );
+    Some(Explanation::new(cause, advice).at(&[own, cycle[0]]).beside([rival, cycle[1]]))
+}
+
+/// Both hold shared locks on the rows that they have read, and each then writes one of them.
+///
+/// ```text
+/// A: SELECT rows 1, 2 FOR SHARE,                                                  UPDATE row 1
+/// B:                             SELECT rows 1, 2 FOR SHARE, UPDATE row 2 (waits)
+/// ```
+pub(super) fn shared_rows(
+    FailedRun { timeline, .. }: FailedRun<'_>,
+    cycle: Waits,
+) -> Option<Explanation> {
+    let [own, rival] =
+        locking_reads(timeline, cycle, |read| read.facts.is_shared_lock || !read.is_locking())?;
+    let cause = "Each holds a shared lock on the rows that it has read, so neither can write what the other one has read.";
+    let explanation = Explanation::new(cause, Advice::LockCommonRow);
+    Some(explanation.at(&[own, cycle[0]]).beside([rival, cycle[1]]))
+}
+
+/// For each step of the cycle, a read of its transaction that has locked the table at which the
+/// other one waits. At MySQL's `SERIALIZABLE`, a plain read locks too. That shows if the transaction
+/// has sent nothing else that could hold a lock.
+fn locking_reads(
+    timeline: &Timeline<'_>,
+    cycle: Waits,
+    is_eligible: impl Fn(&Statement) -> bool,
+) -> Option<[StepIndex; 2]> {
+    let has_only_read = |read: StepIndex| {
+        let mut own = timeline.all().filter(|it| timeline.share_transaction(*it, read));
+        own.all(|it| {
+            timeline[it].statement.kind != Kind::Write || is_from_wait(timeline, cycle, it)
+        })
+    };
+    held(timeline, cycle, |read, wanted| {
+        let statement = &timeline[read].statement;
+        let has_lock = statement.is_locking() || timeline[read].is_read() && has_only_read(read);
+        let is_same_table = !statement.tables.is_disjoint(&timeline[wanted].statement.tables);
+        has_lock && is_same_table && is_eligible(statement)
+    })
+}
+
+/// Whether a step is one of the cycle, or follows the one of its actor.
+fn is_from_wait(timeline: &Timeline<'_>, cycle: Waits, step: StepIndex) -> bool {
+    cycle.iter().any(|wait| timeline[*wait].slot == timeline[step].slot && step >= *wait)
 }
 
 /// The isolation level has prevented the race, and the operation died of the error that says so.
