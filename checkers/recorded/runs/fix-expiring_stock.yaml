@@ -1,5 +1,5 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
     tables: [counters, items, orders, quotas, tags]
     indirect: []
@@ -17,7 +17,7 @@ Checked:
   requests: []
   pairs:
   - operations: [null, false]
-    progress: {coverage: {run: [4, 8], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    progress: {coverage: {run: [4, 0], missed: [0, 0], pending: [0, 8]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
     evidence:
       serial:
@@ -32,8 +32,8 @@ Checked:
         - &30 {slot: B, statement: *2, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &20 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}]
         trace: &21
-        - &31 [&37 {id: &11 {actor: A, label: 2210863260, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &53 [&32 {id: &12 {actor: A, label: 2581235568, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &31 [{id: &11 {actor: A, label: 2210863260, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &32 [&40 {id: &12 {actor: A, label: 2581235568, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
         - [&33 {id: &13 {actor: A, label: 1768049474, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
         - [&34 {id: &8 {actor: B, label: 2210863260, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]
         - &35 [{id: &9 {actor: B, label: 2581235568, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
@@ -43,28 +43,28 @@ Checked:
         endings: &16 {A: &4 {has_succeeded: true, exit: {Code: 0}, stdout: 'true', stderr: ""}, B: *4}
         logs: {}
         state:
-          clock: {start: 1798793701.3569345, length: 0.34421539306640625}
+          clock: {start: 1799143079.155829, length: 0.1051640510559082}
           changes: [{table: &5 {name: orders, columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: n, is_key: false, data_type: "", is_generated: false}], quoted: public.orders, is_view: false}, row: ["3", "1"], count: 1}, {table: *5, row: ["4", "1"], count: 1}]
           calls: []
           violation: null
           keys: [[[0, !bytes 'seats'], "3"]]
           expired_keys: []
-          ports: &17 [15180, 15274, 15761, 29835, 32963, 32983, 33291, 35071, 35257, 35403, 35413, 36141, 36825, 37959, 39935, 41105, 43123, 43471, 44727, 44749, 45059, 45971]
+          ports: &17 [20808, 25463, 25680, 27423, 33655, 34565, 36869, 37025, 37535, 37897, 38207, 38635, 38783, 39021, 39211, 39313, 41913, 42037, 43859, 45067, 45103, 46481]
           delay_queues: []
           has_unread_keys: false
       - plan: &23 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps: &24
-        - &40 {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "5"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &41 {slot: B, statement: *6, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - &57 {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "5"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &58 {slot: B, statement: *6, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *1, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "4"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *7, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &42 {slot: A, statement: *2, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &25 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}]
         trace: &26
-        - &43 [{id: *8, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &62 [&44 {id: *9, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &59 [&43 {id: *8, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &60 [&44 {id: *9, position: 0, pauses_before: 0, is_uncontended: false}, 1]
         - [&45 {id: *10, position: 0, pauses_before: 0, is_uncontended: false}, 2]
         - [&46 {id: *11, position: 1, pauses_before: 0, is_uncontended: true}, 3]
         - &47 [{id: *12, position: 1, pauses_before: 0, is_uncontended: true}, 4]
@@ -74,7 +74,7 @@ Checked:
         endings: *16
         logs: {}
         state:
-          clock: {start: 1798793701.787173, length: 0.2810182571411133}
+          clock: {start: 1799143079.2860184, length: 0.1526191234588623}
           changes: [{table: *5, row: ["5", "1"], count: 1}, {table: *5, row: ["6", "1"], count: 1}]
           calls: []
           violation: null
@@ -93,7 +93,7 @@ Checked:
         endings: *16
         logs: {}
         state:
-          clock: {start: 1798793702.1348546, length: 0.27068352699279785}
+          clock: {start: 1799143079.4597194, length: 0.14066100120544434}
           changes: [{table: *5, row: ["7", "1"], count: 1}, {table: *5, row: ["8", "1"], count: 1}]
           calls: []
           violation: null
@@ -115,7 +115,7 @@ Checked:
           endings: *16
           logs: {}
           state:
-            clock: {start: 1798793703.0429766, length: 0.3730587959289551}
+            clock: {start: 1799143079.8312466, length: 0.16350603103637695}
             changes: [{table: *5, row: ["11", "1"], count: 1}, {table: *5, row: ["12", "1"], count: 1}]
             calls: []
             violation: null
@@ -135,7 +135,7 @@ Checked:
           endings: *16
           logs: {}
           state:
-            clock: {start: 1798793703.506066, length: 0.2460465431213379}
+            clock: {start: 1799143080.4723508, length: 0.11292386054992676}
             changes: [{table: *5, row: ["13", "1"], count: 1}, {table: *5, row: ["14", "1"], count: 1}]
             calls: []
             violation: null
@@ -155,7 +155,7 @@ Checked:
           endings: *16
           logs: {}
           state:
-            clock: {start: 1798793703.8313446, length: 0.331897497177124}
+            clock: {start: 1799143080.7038286, length: 0.14308500289916992}
             changes: [{table: *5, row: ["15", "1"], count: 1}, {table: *5, row: ["16", "1"], count: 1}]
             calls: []
             violation: null
@@ -169,17 +169,17 @@ Checked:
           fault: null
           steps:
           - *28
-          - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "4"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *29
-          - &69 {slot: A, statement: *2, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *7, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - &37 {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "4"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &38 {slot: A, statement: *2, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &39 {slot: B, statement: *7, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
           - *30
-          events: [{Answered: 0}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 1}, {Answered: 4}, {Answered: 5}, {Ended: B}]
+          events: [{Answered: 0}, {Answered: 1}, {Answered: 3}, {Ended: A}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Ended: B}]
           trace:
           - *31
-          - &38 [*32, 2]
-          - &39 [*33, 3]
-          - [*34, 1]
+          - *32
+          - &41 [*33, 3]
+          - [*34, 2]
           - *35
           - *36
           reached: 0
@@ -187,7 +187,7 @@ Checked:
           endings: *16
           logs: {}
           state:
-            clock: {start: 1798793704.279147, length: 0.2539987564086914}
+            clock: {start: 1799143080.8667192, length: 0.08700442314147949}
             changes: [{table: *5, row: ["17", "1"], count: 1}, {table: *5, row: ["18", "1"], count: 1}]
             calls: []
             violation: null
@@ -207,7 +207,7 @@ Checked:
           endings: *16
           logs: {}
           state:
-            clock: {start: 1798793704.5950477, length: 1.4447667598724365}
+            clock: {start: 1799143080.9802592, length: 1.2193269729614258}
             changes: [{table: *5, row: ["19", "1"], count: 1}, {table: *5, row: ["20", "1"], count: 1}]
             calls: []
             violation: null
@@ -220,26 +220,26 @@ Checked:
           plan: *18
           fault: null
           steps:
-          - {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "4"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - &58 {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "5"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - &59 {slot: A, statement: *6, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-          - &60 {slot: A, statement: *2, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *7, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
-          - &61 {slot: B, statement: *2, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: [{Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 0}, {Answered: 4}, {Answered: 5}, {Ended: B}]
-          trace:
-          - [*37, 1]
+          - *28
+          - *37
+          - *29
           - *38
           - *39
-          - [*34, 0]
+          - *30
+          events: [{Answered: 0}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 1}, {Answered: 4}, {Answered: 5}, {Ended: B}]
+          trace:
+          - *31
+          - [*40, 2]
+          - *41
+          - [*34, 1]
           - *35
           - *36
           reached: 0
-          exchanges: *27
+          exchanges: *22
           endings: *16
           logs: {}
           state:
-            clock: {start: 1798793706.1426682, length: 0.23575448989868164}
+            clock: {start: 1799143082.228046, length: 0.15690231323242188}
             changes: [{table: *5, row: ["21", "1"], count: 1}, {table: *5, row: ["22", "1"], count: 1}]
             calls: []
             violation: null
@@ -252,18 +252,18 @@ Checked:
           plan: *23
           fault: null
           steps:
-          - *40
-          - {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "4"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *41
+          - {slot: A, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: "4"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "5"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *6, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
           - {slot: B, statement: *2, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: *7, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: *7, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
           - *42
-          events: [{Answered: 0}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 1}, {Answered: 4}, {Answered: 5}, {Ended: A}]
+          events: [{Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 0}, {Answered: 4}, {Answered: 5}, {Ended: A}]
           trace:
-          - *43
+          - [*43, 1]
           - [*44, 2]
           - [*45, 3]
-          - [*46, 1]
+          - [*46, 0]
           - *47
           - *48
           reached: 0
@@ -271,7 +271,7 @@ Checked:
           endings: *16
           logs: {}
           state:
-            clock: {start: 1798793706.4622471, length: 0.25252604484558105}
+            clock: {start: 1799143082.4275444, length: 0.11908435821533203}
             changes: [{table: *5, row: ["23", "1"], count: 1}, {table: *5, row: ["24", "1"], count: 1}]
             calls: []
             violation: null
@@ -287,24 +287,24 @@ Checked:
             steps: &50
             - *28
             - *29
-            - &67 {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "5"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &68 {slot: B, statement: *6, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "5"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *6, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
             - {slot: B, statement: *2, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: A, statement: *2, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             events: &51 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 1}, {Answered: 5}, {Ended: A}]
             trace: &52
             - *31
-            - &70 [&54 {id: *8, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - [&55 {id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [&56 {id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [&53 {id: *8, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - [&54 {id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [&55 {id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 4]
             - [{id: *12, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [&57 {id: *13, position: 0, pauses_before: 1, is_uncontended: true}, 5]
+            - [&56 {id: *13, position: 0, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
             exchanges: *22
             endings: *16
             logs: {}
             state:
-              clock: {start: 1798793702.576982, length: 0.3657240867614746}
+              clock: {start: 1799143079.6679778, length: 0.1385807991027832}
               changes: [{table: *5, row: ["10", "1"], count: 1}, {table: *5, row: ["9", "1"], count: 1}]
               calls: []
               violation: null
@@ -325,7 +325,7 @@ Checked:
             endings: *16
             logs: {}
             state:
-              clock: {start: 1798793706.7756422, length: 0.3113057613372803}
+              clock: {start: 1799143082.579766, length: 0.08011054992675781}
               changes: [{table: *5, row: ["25", "1"], count: 1}, {table: *5, row: ["26", "1"], count: 1}]
               calls: []
               violation: null
@@ -337,7 +337,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-      - {Window: [[cache, 1], {opener: *11, unaffected: []}]}
+      - {Window: [[race, 1], {opener: *11, unaffected: []}]}
       - Schedule:
           run:
             plan: {order: [A, B], pauses: [*13], swaps_workers: false}
@@ -346,17 +346,17 @@ Checked:
             events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 2}, {Ended: A}]
             trace:
             - *31
-            - *53
-            - [*54, 3]
-            - [*55, 4]
-            - [*56, 5]
-            - [*57, 2]
+            - *32
+            - [*53, 3]
+            - [*54, 4]
+            - [*55, 5]
+            - [*56, 2]
             reached: 1
             exchanges: *22
             endings: *16
             logs: {}
             state:
-              clock: {start: 1798793707.1419346, length: 0.1791825294494629}
+              clock: {start: 1799143082.6890168, length: 0.08232617378234863}
               changes: [{table: *5, row: ["27", "1"], count: 1}, {table: *5, row: ["28", "1"], count: 1}]
               calls: []
               violation: null
@@ -369,32 +369,32 @@ Checked:
           replays: []
           controls: []
           has_late_job: false
-          count: 3
+          count: 1
       - Schedule:
           run:
             plan: {order: [B, A], pauses: [*9], swaps_workers: false}
             fault: null
             steps:
-            - *40
-            - *41
+            - *57
             - *58
-            - *59
-            - *60
-            - *61
+            - {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "5"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *6, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: OK}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *2, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *2, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 1}, {Answered: 5}, {Ended: B}]
             trace:
-            - *43
-            - [&63 {id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - [&64 {id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [&65 {id: *13, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - *59
+            - [&61 {id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - [&62 {id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [&63 {id: *13, position: 1, pauses_before: 1, is_uncontended: false}, 4]
             - [{id: *9, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [&66 {id: *10, position: 0, pauses_before: 1, is_uncontended: true}, 5]
+            - [&64 {id: *10, position: 0, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
             exchanges: *27
             endings: *16
             logs: {}
             state:
-              clock: {start: 1798793707.3759558, length: 0.18711638450622559}
+              clock: {start: 1799143082.7852635, length: 0.09805798530578613}
               changes: [{table: *5, row: ["29", "1"], count: 1}, {table: *5, row: ["30", "1"], count: 1}]
               calls: []
               violation: null
@@ -407,7 +407,7 @@ Checked:
           replays: []
           controls: []
           has_late_job: false
-          count: 3
+          count: 1
       - Schedule:
           run:
             plan: {order: [B, A], pauses: [*10], swaps_workers: false}
@@ -415,18 +415,18 @@ Checked:
             steps: *24
             events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 2}, {Ended: B}]
             trace:
-            - *43
-            - *62
-            - [*63, 3]
-            - [*64, 4]
-            - [*65, 5]
-            - [*66, 2]
+            - *59
+            - *60
+            - [*61, 3]
+            - [*62, 4]
+            - [*63, 5]
+            - [*64, 2]
             reached: 1
             exchanges: *27
             endings: *16
             logs: {}
             state:
-              clock: {start: 1798793707.6186223, length: 0.21434473991394043}
+              clock: {start: 1799143082.9151375, length: 0.1480698585510254}
               changes: [{table: *5, row: ["31", "1"], count: 1}, {table: *5, row: ["32", "1"], count: 1}]
               calls: []
               violation: null
@@ -439,46 +439,8 @@ Checked:
           replays: []
           controls: []
           has_late_job: false
-          count: 3
-      - Schedule:
-          run:
-            plan: {order: [A, B], pauses: [*12, *9], swaps_workers: false}
-            fault: null
-            steps:
-            - *28
-            - *29
-            - *67
-            - *68
-            - *69
-            - *30
-            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Paused: 3}, {Answered: 1}, {Answered: 4}, {Ended: A}, {Answered: 3}, {Answered: 5}, {Ended: B}]
-            trace:
-            - *31
-            - *70
-            - [{id: *12, position: 0, pauses_before: 2, is_uncontended: false}, 1]
-            - [{id: *13, position: 0, pauses_before: 2, is_uncontended: false}, 4]
-            - [{id: *9, position: 1, pauses_before: 2, is_uncontended: true}, 3]
-            - [{id: *10, position: 1, pauses_before: 2, is_uncontended: true}, 5]
-            reached: 2
-            exchanges: *22
-            endings: *16
-            logs: {}
-            state:
-              clock: {start: 1798793707.9324627, length: 0.2772037982940674}
-              changes: [{table: *5, row: ["33", "1"], count: 1}, {table: *5, row: ["34", "1"], count: 1}]
-              calls: []
-              violation: null
-              keys: [[[0, !bytes 'seats'], "4"]]
-              expired_keys: []
-              ports: *17
-              delay_queues: []
-              has_unread_keys: false
-          number: 5
-          replays: []
-          controls: []
-          has_late_job: false
-          count: 2
-    follow_ups: [[cache, 1, {window_end: null, sources: {was_tried: true, traces: [[*11, &71 [{file: rows.py, line: 274, function: expiring_stock, is_package: false}]], [*12, *71]], naming_table: []}, fix: Untried}]]
+          count: 1
+    follow_ups: [[race, 1, {window_end: 'redis: SET seats 4 EX 3600', sources: {was_tried: true, traces: [[*11, &65 [{file: rows.py, line: 273, function: expiring_stock, is_package: false}]], [*12, *65]], naming_table: []}, fix: Untried}]]
   unchecked: []
   independent: []
   aborted: null

@@ -89,6 +89,20 @@ async fn only_an_entry_that_the_check_could_have_found_is_outdated() {
 }
 
 #[tokio::test]
+async fn a_file_beyond_a_limit_is_refused_with_that_limit() {
+    let level = format!("{{{}a=", "a.".repeat(70));
+    let deep = format!("a = {}1{}", level.repeat(70), "}".repeat(70));
+    for name in ["locklab.toml", FILE] {
+        for (text, limit) in [(&deep, "128 levels"), (&"#".repeat((1 << 20) + 1), "1 MiB")] {
+            let folder = project();
+            fs::write(folder.path().join(name), text).unwrap();
+            let (code, output) = check(folder.path(), "", "").await;
+            assert!(code == 64 && output.contains(name) && output.contains(limit), "{output}");
+        }
+    }
+}
+
+#[tokio::test]
 async fn a_damaged_file_is_refused_with_its_line_and_left_alone() {
     let folder = project();
     let text = "[[finding]]\nreason = \"mine\nverdict = \"race\"\n";
@@ -128,7 +142,7 @@ async fn a_race_that_is_now_a_leftover_stays_accepted_and_allowed() {
 async fn one_entry_accepts_the_lock_fault_of_an_operation_in_every_pair() {
     let settings = r#"
         db = "redis"
-        require = ["lock-leak"]
+        allow = ["late-release"]
         operations.buy.run = "sh buy.sh"
         operations.close.run = "redis-cli -u $REDIS_URL SET closed 1"
         operations.recall.run = "redis-cli -u $REDIS_URL SET recalled 1""#;

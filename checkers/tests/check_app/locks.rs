@@ -1,4 +1,4 @@
-//! The experiments on Redis locks change no other result. The cases `lock-*` have their faults.
+//! What the experiments on Redis locks do to the result. The cases `lock-*` have their faults.
 
 use std::fs;
 
@@ -16,7 +16,7 @@ fn shop(flags: &str, variant: &str) -> std::process::Command {
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
-async fn a_fault_changes_no_exit_code_without_require() {
+async fn an_expiry_changes_no_exit_code_without_require() {
     let checks = ["--strict", "--jobs 2", "--shard 1/2", "--shard 2/2"].map(async |flag| {
         let (code, report) = report(shop(&format!("--json {flag}"), "unguarded")).await;
         let result = (code, list(&report, "findings").len(), lock_faults(&report));
@@ -28,13 +28,14 @@ async fn a_fault_changes_no_exit_code_without_require() {
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
-async fn only_a_required_fault_is_in_junit() {
+async fn only_a_fault_that_is_a_finding_is_in_junit() {
     let file = tempfile::NamedTempFile::new().unwrap();
-    for (flag, expected) in [("", 0), ("--require no-ttl", 1)] {
-        let flags = format!("--budget 1 --junit {} {flag}", file.path().display());
-        let (code, output) = run(shop(&flags, "no_ttl")).await;
+    for (variant, expected) in [("unguarded", 0), ("no_ttl", 1)] {
+        let flags = format!("--budget 1 --junit {}", file.path().display());
+        let (code, output) = run(shop(&flags, variant)).await;
         let junit = fs::read_to_string(file.path()).unwrap();
-        assert_eq!((code, junit.contains("no-ttl")), (expected, expected == 1), "{output}{junit}");
+        let has_fault = junit.contains("no-ttl") || junit.contains("lease-expired");
+        assert_eq!((code, has_fault), (expected, expected == 1), "{output}{junit}");
     }
 }
 
@@ -48,6 +49,14 @@ async fn an_experiment_that_hangs_is_not_checked() {
         assert_eq!(code, expected, "{report:#}");
         assert_eq!(report["locks"][0]["not_checked"][0], "lease-expired", "{report:#}");
     }
+}
+
+#[tokio::test]
+async fn a_release_that_redis_lacks_is_named() {
+    let redis = r#"redis-cli -u "$REDIS_URL""#;
+    let script = format!("{redis} SET lock 1 NX EX 90; {redis} NOSUCH lock; true");
+    let (code, output) = run(check_app(&format!("--db redis -- sh -c '{script}'"))).await;
+    assert!(code == 2 && output.contains("sent NOSUCH, which the embedded"), "{output}");
 }
 
 #[tokio::test]

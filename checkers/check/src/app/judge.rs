@@ -13,6 +13,7 @@ pub(crate) mod evidence;
 mod fencing_token;
 pub(crate) mod former_harms;
 pub(crate) mod gap;
+pub(crate) mod generated;
 pub(crate) mod graph;
 pub(crate) mod harm;
 pub(crate) mod impact;

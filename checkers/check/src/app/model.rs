@@ -10,6 +10,7 @@ pub(crate) mod exit;
 pub(crate) mod graphql;
 pub(crate) mod history;
 pub(crate) mod ids;
+pub(crate) mod key_forms;
 pub(crate) mod lock_name;
 pub(crate) mod lock_watch;
 pub(crate) mod login;

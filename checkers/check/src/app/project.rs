@@ -20,6 +20,7 @@ pub(crate) mod server_url;
 pub(crate) mod settings;
 pub(crate) mod stub_reply;
 pub(crate) mod text_file;
-pub(crate) mod toml_file;
+pub(crate) mod toml_depth;
+mod toml_file;
 mod toml_text;
 pub(crate) mod unused_options;

@@ -179,12 +179,10 @@ fn verdict(verdict: Verdict) -> Vec<String> {
         Verdict::LeaseExpired => {
             "The data matches no serial run, after a Redis lock expired. A [forced expiry](check-app-locks.md) counts only with `--require`."
         }
-        Verdict::LateRelease => "With `--require`: a client deleted another one's Redis lock.",
-        Verdict::NoTtl => "With `--require`: a Redis lock had no TTL after some step.",
-        Verdict::LockLeak => "With `--require`: a refused client kept a Redis lock.",
-        Verdict::FailOpen => {
-            "With `--require`: a client did not get a Redis lock, and did its work anyway."
-        }
+        Verdict::LateRelease => "A client deleted another one's Redis lock.",
+        Verdict::NoTtl => "A Redis lock had no TTL after some step.",
+        Verdict::LockLeak => "A refused client kept a Redis lock.",
+        Verdict::FailOpen => "A client did not get a Redis lock, and did its work anyway.",
         Verdict::Leftover => "An operation failed, and the data matches no serial run.",
         Verdict::Deadlock => "A deadlock failed an operation, which did not retry.",
         Verdict::Retry => "Running an idempotent operation again changed the outcome.",

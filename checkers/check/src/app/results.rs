@@ -8,3 +8,4 @@ pub(crate) mod lock_result;
 pub(crate) mod pair_result;
 pub(crate) mod recording_summary;
 pub(crate) mod testbed_facts;
+pub(crate) mod unraced_gaps;

@@ -15,7 +15,7 @@ use crate::{
     app::{
         model::{ids::Slot, verdict::Severity},
         project::{
-            accepted::{self, Fingerprint},
+            accepted::{self, Fingerprint, NewEntries},
             operation_pair::OperationPair,
             settings::Project,
         },
@@ -101,7 +101,7 @@ async fn unless_refused(
 struct AttemptResult {
     report: AppReport,
     /// What `--accept` has yet to write, because a second attempt may replace this one.
-    unsaved_entries: Vec<(Fingerprint, String)>,
+    unsaved_entries: NewEntries,
 }
 
 /// Makes a second attempt if the layout of `files` may have caused a failure.
@@ -137,7 +137,7 @@ async fn attempt_layouts(
         }
     }
     let AttemptResult { report, unsaved_entries } = outcome?;
-    save_entries(&unsaved_entries).map_err(Inconclusive::new)?;
+    accepted::add(&unsaved_entries).map_err(Inconclusive::new)?;
     Ok(report)
 }
 
@@ -279,7 +279,7 @@ async fn search(
     }
     let mut unsaved_entries = new_entries(&check.result);
     if is_final {
-        save_entries(&mem::take(&mut unsaved_entries)).map_err(Inconclusive::new)?;
+        accepted::add(&mem::take(&mut unsaved_entries)).map_err(Inconclusive::new)?;
     }
     if let Some(path) = &context.project.runs_file {
         let catalog = check.runners[0].testbed.gate().borrow().catalog.as_deref().cloned();
@@ -289,16 +289,12 @@ async fn search(
     Ok(AttemptResult { report: AppReport::of(check.result()), unsaved_entries })
 }
 
-/// Adds the findings that `--accept` has accepted to their file.
+/// Adds what `--accept` has accepted to their file.
 pub(super) fn accept(result: &CheckResult<'_>) -> Result<(), String> {
-    save_entries(&new_entries(result))
+    accepted::add(&new_entries(result))
 }
 
-fn save_entries(entries: &[(Fingerprint, String)]) -> Result<(), String> {
-    if entries.is_empty() { Ok(()) } else { accepted::add(entries) }
-}
-
-fn new_entries(result: &CheckResult<'_>) -> Vec<(Fingerprint, String)> {
+fn new_entries(result: &CheckResult<'_>) -> NewEntries {
     let mut new: Vec<(Fingerprint, String)> = Vec::new();
     for (place, finding) in
         result.findings().into_iter().filter(|(_, finding)| finding.severity == Severity::Accepted)
@@ -316,5 +312,6 @@ fn new_entries(result: &CheckResult<'_>) -> Vec<(Fingerprint, String)> {
             new.push((fingerprint, title));
         }
     }
-    new
+    let gaps = result.unraced_gaps().into_iter().filter(|it| it.is_accepted && it.entry.is_none());
+    NewEntries { findings: new, gaps: gaps.map(|gap| (gap.routes.clone(), gap.title())).collect() }
 }

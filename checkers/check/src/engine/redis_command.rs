@@ -14,6 +14,9 @@ pub(crate) const KEYS_MAX: usize = 100;
 /// The commands that write their second key.
 const MOVES: [&str; 4] = ["COPY", "RENAME", "RENAMENX", "SMOVE"];
 
+/// The commands that remove a key, with or without a condition.
+const DELETES: [&str; 5] = ["DEL", "DELEX", "DELIFEQ", "GETDEL", "UNLINK"];
+
 /// A key's database and name.
 pub(crate) type KeyId = (u8, Vec<u8>);
 
@@ -36,6 +39,11 @@ pub(crate) struct Command {
 /// Whether the command of this upper-case name runs a script or a function.
 pub(crate) fn is_script(name: &str) -> bool {
     name.starts_with("EVAL") || name.starts_with("FCALL")
+}
+
+/// Whether the command of this upper-case name removes a key.
+pub(crate) fn is_delete(name: &str) -> bool {
+    DELETES.contains(&name)
 }
 
 impl Command {

@@ -33,31 +33,28 @@ pub fn assert_faults(case: &Case, runs: &Value, report: &Report) {
         assert!(fault["source"][0]["line"].is_u64() && fault["fix"].is_string(), "{name}: {fault}");
     }
     match name.as_str() {
-        "lock-django_only" => assert_only_require_fails(case, runs),
+        "lock-django_only" => assert_an_expiry_needs_require(case, runs),
         "lock-lease_guarded" | "lock-seat_hold" => {
             assert_eq!(case.judge(runs, ALL, None).verdict(), "ok", "{name}");
         }
-        "lock-no_ttl" => {
-            assert_eq!(case.judge(runs, "--require lease-expired", None).verdict(), "ok");
+        "lock-penalty_after_refusal" => {
+            assert_eq!(case.judge(runs, "--require lock-leak", None).verdict(), "lock-leak");
         }
         _ => {}
     }
 }
 
 /// The case has `lease-expired` and `late-release`.
-fn assert_only_require_fails(case: &Case, runs: &Value) {
-    let flag = "--require late-release";
-    assert_eq!(case.judge(runs, "--strict", None).items("findings").len(), 0);
-    assert_eq!(case.judge(runs, "--accept", None).accepted, "");
-    assert_eq!(case.judge(runs, flag, None).members("findings", "id"), ["late-release"]);
-
-    let file = case.judge(runs, &format!("{flag} --accept"), None).accepted;
-    let accepted = case.judge(runs, flag, Some(&file));
-    assert_eq!(accepted.verdict(), "ok");
-    assert_eq!(accepted.members("accepted", "id"), ["late-release"]);
+fn assert_an_expiry_needs_require(case: &Case, runs: &Value) {
+    assert_eq!(case.judge(runs, "--strict", None).members("findings", "id"), ["late-release"]);
+    let allowed = "--allow late-release";
+    assert_eq!(case.judge(runs, allowed, None).verdict(), "warning late-release");
 
     // The saved runs lack the real pause that a failure needs.
-    assert_eq!(case.judge(runs, "--require lease-expired", None).verdict(), "inconclusive");
+    assert_eq!(
+        case.judge(runs, &format!("{allowed} --require lease-expired"), None).verdict(),
+        "inconclusive"
+    );
 }
 
 pub fn assert_each_fix_is_followed(reports: &[(&Case, Report)]) {

@@ -42,8 +42,18 @@ fn assert_case(case: &Case) -> Report {
     if !report.plan.is_empty() {
         snapshot += &format!("\nplanned pairs:\n  {}\n", report.plan.join("\n  "));
     }
-    if report.items("findings").len() > 0 {
-        snapshot += &entries(&case.judge(&runs, "--accept", None).accepted);
+    let is_unraced = report.members("gaps", "id").contains(&"unraced-pair");
+    if report.items("findings").len() > 0 || is_unraced {
+        let file = case.judge(&runs, "--accept", None).accepted;
+        snapshot += &entries(&file);
+        // With the entries of other findings, a check would make runs that were not saved.
+        if ["late-release", "no-ttl", "lock-leak", "fail-open"].contains(&verdict.as_str())
+            || is_unraced
+        {
+            let Report { json, text, .. } = case.judge(&runs, "", Some(&file));
+            assert_eq!(json["result"], "pass", "{name} does not pass with:\n{file}\n{text}");
+            assert_eq!(case.judge(&runs, "--accept", Some(&file)).accepted, file, "{name}");
+        }
     }
     if report.items("findings").len() > 3 {
         assert!(report.narrow_text.lines().count() <= 120, "{name}:\n{}", report.narrow_text);
@@ -53,7 +63,13 @@ fn assert_case(case: &Case) -> Report {
 
     // Users have stored such files, so these are never written again.
     for file in accepted_files("accepted", name) {
-        let Report { json, text, .. } = case.judge(&runs, "", Some(&file));
+        // A file has an entry for a lock's fault only if it was written with `--require`.
+        let faults = report.items("locks").flat_map(|lock| lock["faults"].as_array().unwrap());
+        let unlisted = faults
+            .filter_map(Value::as_str)
+            .filter(|id| *id != "lease-expired" && !file.contains(&format!("verdict = \"{id}\"")));
+        let flags = String::from_iter(unlisted.map(|id| format!("--allow {id} ")));
+        let Report { json, text, .. } = case.judge(&runs, &flags, Some(&file));
         assert_eq!(json["result"], "pass", "{name} does not pass with its file:\n{file}\n{text}");
     }
     report
@@ -73,6 +89,7 @@ fn assert_asks(case: &Case, runs: &Value, report: &Report) {
     // Only a word of its 200 response suggests that the second batch is refused.
     let strict = if case.name == "possible-batch" { "warning reply" } else { "reply" };
     assert_eq!(case.judge(runs, "--strict", None).verdict(), strict);
+    assert_eq!(case.judge(runs, "--allow reply", None).verdict(), "warning reply");
     let file = case.judge(runs, "--accept", None).accepted;
     let as_race = file.replace(r#"verdict = "reply""#, r#"verdict = "race""#);
     for file in [file, as_race] {

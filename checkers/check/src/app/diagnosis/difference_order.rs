@@ -9,7 +9,7 @@ use crate::app::{
         },
         impact::{self, Impact},
     },
-    model::{statement::parsed::Statement, step::StepIndex, table, word_lists},
+    model::{statement::parsed::Statement, step::StepIndex, word_lists},
 };
 
 /// Two longer values, such as times, say less than two amounts or two states.
@@ -35,10 +35,10 @@ pub(super) fn gravest_first(run: FailedRun<'_>, culprits: &[StepIndex]) -> Vec<R
 
 /// The least one leads. `statements` are those that the explanation blames.
 fn rank(difference: &RecordDiff, statements: &[&Statement]) -> impl Ord + use<> {
-    let table = table::word(&difference.name);
-    let is_written = statements.iter().any(|statement| statement.target.as_ref() == Some(&table));
-    let is_used = statements.iter().any(|statement| statement.tables.contains(&table));
-    let is_trace = !is_used && word_lists::QUEUES.has_part_of(&table)
+    let table = &difference.name;
+    let is_written = statements.iter().any(|statement| statement.writes_table(table));
+    let is_used = statements.iter().any(|statement| statement.uses_table(table));
+    let is_trace = !is_used && word_lists::QUEUES.has_part_of(table)
         || difference.row.iter().any(|(_, value)| failed_run::marks_log_entry(value));
     let surplus = match difference.kind {
         DiffKind::Extra { count, serial_count } => Some(count.saturating_sub(serial_count)),

@@ -75,7 +75,7 @@ impl FailedRun<'_> {
     /// Whether a column holds a time that is no part of the harm, as an ORM's `updated_at` does.
     pub(super) fn is_timestamp(&self, table: &str, column: &str) -> bool {
         let state = &self.timeline.run.state;
-        let rows = state.changes.iter().filter(|it| table::word(&it.table.name) == table);
+        let rows = state.changes.iter().filter(|it| it.table.word() == table);
         let is_time = rows.flat_map(Change::cells).any(|(own, value)| {
             own.name.eq_ignore_ascii_case(column) && clock::offset(value, state.clock).is_some()
         });
@@ -119,7 +119,7 @@ impl FailedRun<'_> {
 
     pub(super) fn harms_table(&self, table: &String) -> bool {
         let is_in_it =
-            |diff: &RecordDiff| diff.source == Source::Table && table::word(&diff.name) == *table;
+            |diff: &RecordDiff| diff.source == Source::Table && table::is_called(&diff.name, table);
         self.conflict_tables.contains(table) || self.harm.differences.iter().any(is_in_it)
     }
 
@@ -192,7 +192,7 @@ pub(super) fn writes(step: &Step, difference: &RecordDiff) -> bool {
             !step.is_read() && statement.keys.iter().any(is_it)
         }
         Source::Call | Source::Email => statement.call_name() == Some(&difference.name),
-        Source::Table if statement.target != Some(table::word(&difference.name)) => false,
+        Source::Table if !statement.writes_table(&difference.name) => false,
         Source::Table => match &difference.kind {
             DiffKind::Changed { cells } => {
                 statement.is_insert()

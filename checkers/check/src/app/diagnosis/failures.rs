@@ -12,12 +12,8 @@ use crate::app::{
     model::{
         history::Event,
         ids::{Role, Slot},
-        statement::{
-            parsed::Statement,
-            sql_facts::{Kind, Verb},
-        },
+        statement::sql_facts::{Kind, Verb},
         step::{Step, StepIndex, Tampering},
-        table,
     },
 };
 
@@ -147,9 +143,9 @@ fn work_of_attempts(
 ) -> Option<[Option<StepIndex>; 2]> {
     let first = harm.differences.first()?;
     let writes_it = |step: &StepIndex| {
-        let Statement { kind, target, .. } = &timeline[*step].statement;
-        let is_call = first.source == Source::Call && *kind == Kind::Call;
-        timeline.is_lasting(*step) && (is_call || *target == Some(table::word(&first.name)))
+        let statement = &timeline[*step].statement;
+        let is_call = first.source == Source::Call && statement.kind == Kind::Call;
+        timeline.is_lasting(*step) && (is_call || statement.writes_table(&first.name))
     };
     Some(Slot::OPERATIONS.map(|slot| timeline.of(slot).find(writes_it)))
 }

@@ -74,11 +74,13 @@ fn summary(statement: &Statement) -> String {
         .find(|word| !word.is_empty())
         .unwrap_or_default()
         .to_uppercase();
-    let tables = statement
-        .target
-        .clone()
-        .unwrap_or_else(|| Vec::from_iter(statement.table_like_names.clone()).join(", "));
-    format!("{verb} {tables}").trim_end().to_owned()
+    let mut tables = match &statement.target {
+        Some(target) => vec![target.clone()],
+        None => Vec::from_iter(statement.table_like_names.clone()),
+    };
+    // Stored entries name a table with a dot only among their differences.
+    tables.retain(|table| !table.contains('.'));
+    format!("{verb} {}", tables.join(", ")).trim_end().to_owned()
 }
 
 /// A key with `*` for each part that has a digit.

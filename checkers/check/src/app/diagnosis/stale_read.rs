@@ -32,7 +32,6 @@ use crate::app::{
             sql_tokenizer::Assignment,
         },
         step::{Step, StepIndex},
-        table,
         verdict::Verdict,
     },
 };
@@ -163,8 +162,7 @@ impl<'a> StaleRead<'a> {
             let mut key = row.fields().filter(|(name, _)| row.key.contains(name));
             key.all(|(_, value)| statement.full_text.contains(&*record::text(value)))
         };
-        let is_written =
-            |row: &&Record| later.target == Some(table::word(&row.name)) && names(later, row);
+        let is_written = |row: &&Record| later.writes_table(&row.name) && names(later, row);
         let mut rows = self.timeline.run.outcome.effects().filter(is_written);
         later.is_insert() && rows.any(|row| !names(earlier, row))
     }

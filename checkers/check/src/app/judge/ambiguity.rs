@@ -1,15 +1,24 @@
-//! Finds the runs whose steps a broken and a correct program can both have. Such a run is a warning,
-//! and the report asks the user which program it is.
+//! Finds the runs whose steps a broken and a correct program can both have. The report asks the
+//! user which program it is.
 
 use crate::app::{
-    judge::{baseline::Baseline, cache_fill::KeyUse, outcome::Run, refusal},
+    judge::{
+        baseline::Baseline,
+        cache_fill::{self, KeyUse},
+        outcome::Run,
+        refusal,
+    },
     model::{exchange::Exchange, ids::Role},
 };
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Ambiguity {
     /// Both operations missed this Redis key and wrote it. Case: `possible-guard`.
-    GuardOrCache(Vec<u8>),
+    GuardOrCache {
+        key: Vec<u8>,
+        /// Whether a response has the stored value, as that of a cache mostly does.
+        is_in_response: bool,
+    },
     /// Each did a part of the work: a shared batch, or half a booking. Case: `possible-booking`.
     SplitWork {
         /// Whether a status shows that a second operation is refused, and not just a word in a body.
@@ -17,17 +26,32 @@ pub(crate) enum Ambiguity {
     },
 }
 
+impl Ambiguity {
+    /// Whether the signs point to the broken program, so that the check cannot pass without an answer.
+    pub(crate) fn needs_answer(&self) -> bool {
+        match self {
+            Self::GuardOrCache { is_in_response, .. } => !is_in_response,
+            Self::SplitWork { has_error_status } => *has_error_status,
+        }
+    }
+}
+
 pub(super) fn guard_or_cache(run: &Run, baseline: &Baseline<'_>) -> Option<Ambiguity> {
     let ignored = &baseline.observer.ignored;
     let written = Role::OPERATIONS.map(|role| refusal::key_uses(run, role, ignored));
     // Only a serial run has a hit to compare the miss with.
-    let mut serial = Role::OPERATIONS
-        .into_iter()
-        .flat_map(|first| refusal::key_uses(baseline.starting_with(first), first, ignored));
-    let (key, _) = serial.find(|(key, usage)| {
-        *usage == KeyUse::FillOrGuard && written.iter().all(|keys| keys.contains_key(key))
-    })?;
-    Some(Ambiguity::GuardOrCache(key.clone()))
+    let candidates = Role::OPERATIONS.into_iter().flat_map(|first| {
+        let serial = baseline.starting_with(first);
+        let mut uses = refusal::key_uses(serial, first, ignored);
+        uses.retain(|key, usage| {
+            *usage == KeyUse::FillOrGuard && written.iter().all(|keys| keys.contains_key(key))
+        });
+        uses.into_keys().map(move |key| Ambiguity::GuardOrCache {
+            key: key.clone(),
+            is_in_response: cache_fill::is_in_response(serial, first, key),
+        })
+    });
+    candidates.min_by_key(|it| !it.needs_answer())
 }
 
 /// `None` unless an operation reports a failure only when it runs second. A second buyer does, but

@@ -41,7 +41,7 @@ pub(crate) struct Baseline<'a> {
 }
 
 impl<'a> Baseline<'a> {
-    /// `serial` may end with a repeat of its first run.
+    /// `serial` has both orders, and then any repeats of them.
     pub(crate) fn new(
         operations: OperationPair<'a>,
         ignored: &Ignored,
@@ -59,10 +59,10 @@ impl<'a> Baseline<'a> {
             observer.update(run);
             references.add(&run.plan, &run.outcome);
         }
-        let first_plan = serial[0].plan.clone();
-        let repeat = serial.pop_if(|last| last.plan == first_plan);
+        let repeats = serial.split_off(Role::OPERATIONS.len());
+        let repeat = repeats.iter().find(|repeat| repeat.plan == serial[0].plan);
         let sends_no_time =
-            repeat.as_ref().is_some_and(|repeat| repeatability::sends_no_time(&serial[0], repeat));
+            repeat.is_some_and(|repeat| repeatability::sends_no_time(&serial[0], repeat));
 
         Self {
             operations,

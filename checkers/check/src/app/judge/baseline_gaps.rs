@@ -23,7 +23,7 @@ pub(crate) fn add(gaps: &mut Gaps, baseline: &Baseline<'_>, background_tables: &
         .filter(|step| step.has_effect())
         .filter_map(|step| step.statement.target.as_ref())
         .collect();
-    let is_written = |table: &&String| written.contains(&table::word(table));
+    let is_written = |table: &&String| written.iter().any(|word| table::is_called(table, word));
     gap::add(gaps, Gap::BackgroundStatement, background_tables.iter().filter(is_written).cloned());
     let heartbeats = baseline.observer.ignored.heartbeats().iter().filter(is_written);
     gap::add(
@@ -82,7 +82,6 @@ fn add_uncompared_values(gaps: &mut Gaps, baseline: &Baseline<'_>) {
 }
 
 fn is_read_and_written(baseline: &Baseline<'_>, cell: &Uncompared) -> bool {
-    let table = table::word(&cell.table);
     let column = cell.column.to_lowercase();
     let steps = baseline.serial.iter().flat_map(|run| &run.steps);
     let reads_key = |step: &Step| {
@@ -93,7 +92,7 @@ fn is_read_and_written(baseline: &Baseline<'_>, cell: &Uncompared) -> bool {
         return true;
     }
 
-    let mut uses = steps.filter(|step| step.statement.tables.contains(&table));
+    let mut uses = steps.filter(|step| step.statement.uses_table(&cell.table));
     let is_assigned =
         |step: &Step| step.statement.clauses.assignments.iter().any(|it| it.column == column);
     let is_read = |step: &Step| match &step.reply {

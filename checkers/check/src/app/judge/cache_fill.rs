@@ -82,6 +82,19 @@ pub(super) fn classify(run: &History, role: Role, key: &[u8], later_work: LaterW
     StoredValue::of(run, role, key).key_use(later_work)
 }
 
+/// Whether the response of either operation has a word of the value that `role` has stored.
+pub(super) fn is_in_response(run: &History, role: Role, key: &[u8]) -> bool {
+    let stored = stored_words(run, role, key);
+    Role::OPERATIONS.into_iter().any(|role| !stored.is_disjoint(&response(run, role)))
+}
+
+/// The request already knew the words in the key and in its filters, so those are left out.
+fn stored_words(run: &History, role: Role, key: &[u8]) -> BTreeSet<String> {
+    let sources = source_reads(run, role, key).into_iter();
+    let inputs = sources.flat_map(|read| read.statement.clauses.filter_values.clone());
+    &contents(&stored_value(run, key)) - &words(&inputs.chain([encoding::text(key)]).collect())
+}
+
 /// Whether the operation's first command on the key finds that the key is missing.
 fn starts_with_miss(run: &History, role: Role, key: &[u8]) -> bool {
     let Some(first) = run.steps_of(role).find(|step| step.statement.keys.contains(key)) else {
@@ -127,10 +140,8 @@ enum Origin {
 impl StoredValue {
     fn of(run: &History, role: Role, key: &[u8]) -> Self {
         let sources = source_reads(run, role, key);
-        // The request already knew the words in the key and in its filters, so they prove no copy.
-        let inputs = sources.iter().flat_map(|read| read.statement.clauses.filter_values.clone());
         let value = stored_value(run, key);
-        let mut stored = &contents(&value) - &words(&inputs.chain([encoding::text(key)]).collect());
+        let mut stored = stored_words(run, role, key);
 
         // If the rival calls another route, it may use the cached value without returning it.
         let has_comparable_hit =
@@ -276,7 +287,7 @@ fn words(value: &Value) -> BTreeSet<String> {
         Value::Object(members) => members.values().flat_map(words).collect(),
         Value::String(text) if text.parse::<bool>().is_err() => {
             let bytes = encoding::binary(text).unwrap_or_else(|| text.clone().into_bytes());
-            behavior::stable_words(&String::from_utf8_lossy(&bytes), &BTreeSet::new())
+            behavior::stable_words(&String::from_utf8_lossy(&bytes))
                 .filter(|word| word.contains(char::is_alphanumeric))
                 .map(str::to_owned)
                 .collect()

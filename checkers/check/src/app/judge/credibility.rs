@@ -22,7 +22,6 @@ use crate::{
                 sql_facts::{IfLocked, Verb},
             },
             step::Step,
-            table,
         },
     },
     engine::text::shorten,
@@ -61,12 +60,13 @@ fn is_new_refusal(baseline: &Baseline<'_>, run: &Run, role: Role) -> bool {
     if run.plan.pauses.is_empty() || run.outcome.contended.contains(&role) || may_lack_lock {
         return false;
     }
+    let reply = |run: &Run, role: Role| refusal::reply(run, role, &baseline.observer.generated);
     let serial = baseline
         .serial
         .iter()
-        .flat_map(|run| run.outcome.refusals.keys().map(|role| refusal::reply(run, *role)));
+        .flat_map(|run| run.outcome.refusals.keys().map(|role| reply(run, *role)));
     let serial = Vec::from_iter(serial);
-    serial.is_empty() || refusal::reply(run, role).distance(&serial) == ReplyDistance::Wording
+    serial.is_empty() || reply(run, role).distance(&serial) == ReplyDistance::Wording
 }
 
 pub(super) fn response(baseline: &Baseline<'_>, run: &Run, role: Role) -> String {
@@ -98,9 +98,10 @@ fn reuses_generated_key(baseline: &Baseline<'_>, run: &Run, role: Role) -> bool 
 
 /// The primary keys of the new rows in the table of an insert, if the insert sets them.
 fn keys(run: &Run, insert: &Statement) -> BTreeSet<String> {
-    let rows = run.outcome.effects().filter(|row| {
-        row.effect == Effect::Inserted && insert.target == Some(table::word(&row.name))
-    });
+    let rows = run
+        .outcome
+        .effects()
+        .filter(|row| row.effect == Effect::Inserted && insert.writes_table(&row.name));
     // Without a list of columns, an insert sets all of them.
     let sets = |row: &Record, key: &String| {
         let is_listed = |column: &String| insert.facts.mentions(&column.to_lowercase());

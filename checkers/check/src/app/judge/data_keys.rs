@@ -1,6 +1,6 @@
 //! Which Redis keys hold data, as opposed to a cache or a counter of attempts.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{
     app::{
@@ -10,38 +10,105 @@ use crate::{
             comparison::{
                 key_records,
                 record::{self, Effect},
-                record_diff::{DiffKind, RecordDiff},
+                record_diff::{Cell, DiffKind, RecordDiff},
             },
             outcome::Run,
         },
         model::{
-            ids::Role,
+            encoding,
+            ids::{Role, Slot},
             plan::Experiment,
             redis_key,
-            statement::{parsed::Statement, reply::Reply},
+            statement::{
+                parsed::{Statement, is_redis_update},
+                reply::Reply,
+            },
             step::Step,
-            tokens,
+            tokens, word_lists,
         },
     },
     engine::redis_command::KeyId,
 };
 
-/// Whether a key holds data in an application that also uses SQL: it has no TTL, is computed from
-/// its own old value, and is no copy of a row. A wrong value in such a key fails the check.
+/// Whether a key holds data in an application that also uses SQL: it is computed from its own old
+/// value, and is no copy of a row. A wrong value in such a key fails the check. A key with a TTL may
+/// be a session or a count of attempts, so it counts only if `run` has lost an update of a number.
 ///
 /// ```text
 /// A: GET stock -> 5, SET stock 4
 /// B:                              GET stock -> 4, SET stock 3
 /// ```
-pub(super) fn is_data(baseline: &Baseline<'_>, key: &KeyId) -> bool {
+pub(super) fn is_data(baseline: &Baseline<'_>, run: &Run, key: &KeyId, diff: &RecordDiff) -> bool {
+    let has_lost_number = has_lost_number(run, &key.1, diff);
     Role::OPERATIONS.into_iter().any(|first| {
         let run = baseline.starting_with(first);
         // Only the actors that follow the first operation count: they find the key as it was left.
         let is_modified = [first.other(), Role::Worker]
             .into_iter()
             .any(|role| reads_then_writes(run, role, &key.1));
-        run.state.persistent_keys.contains(key) && is_modified && !is_copied_from_rows(run, key)
+        (run.state.persistent_keys.contains(key) || has_lost_number)
+            && is_modified
+            && !is_copied_from_rows(run, key)
     })
+}
+
+/// Whether only numbers are wrong in a key, after an actor wrote it from a stale read. In a cache of
+/// something that is computed from rows, the right value was written too, and then replaced.
+///
+/// ```text
+/// A: GET stock -> 5,                              SET stock 4
+/// B:                 GET stock -> 5, SET stock 4
+/// ```
+fn has_lost_number(run: &Run, key: &[u8], diff: &RecordDiff) -> bool {
+    let DiffKind::Changed { cells } = &diff.kind else { return false };
+    let [Cell { value, serial_value, .. }] = &cells[..] else { return false };
+    let unsigned = [value, serial_value].map(|text| text.replace('-', ""));
+    let [own, serial] = unsigned.each_ref().map(|text| tokens::numbers(text));
+    let differing = Vec::from_iter(own.iter().zip(&serial).filter(|(own, serial)| own != serial));
+    let has_only_wrong_numbers = own.len() == serial.len()
+        && differing
+            .iter()
+            .all(|(own, serial)| tokens::is_number(own) && tokens::is_number(serial));
+
+    let is_right = |argument: &String| {
+        record::text(&record::parse(argument)) == *serial_value
+            || differing.iter().any(|(_, serial)| argument == **serial)
+    };
+    let has_stored_result = |role: Role| {
+        let is_source =
+            |Step { statement, .. }: &Step| !statement.tables.is_empty() && !statement.is_insert();
+        let mut steps = run.steps_of(role).skip_while(|step| !is_source(step));
+        steps
+            .any(|step| overwrites(step, key) && step.statement.clauses.values.iter().any(is_right))
+    };
+    has_only_wrong_numbers
+        && has_stale_write(run, key)
+        && !word_lists::SESSIONS.has_word_of(&encoding::text(key))
+        && !Role::OPERATIONS.into_iter().any(has_stored_result)
+}
+
+/// Whether an actor has overwritten a key that another one had changed since its last read.
+fn has_stale_write(run: &Run, key: &[u8]) -> bool {
+    let mut is_stale: BTreeMap<Slot, bool> = BTreeMap::new();
+    for (_, step) in run.performed().filter(|(_, step)| step.statement.keys.contains(key)) {
+        if step.is_read() {
+            is_stale.insert(step.slot, false);
+        } else if overwrites(step, key) && is_stale.get(&step.slot) == Some(&true) {
+            return true;
+        } else if step.has_effect() && !step.statement.only_sets_ttl() {
+            is_stale.iter_mut().for_each(|(slot, it)| *it |= *slot != step.slot);
+        }
+    }
+    false
+}
+
+/// Whether a step has stored a value, as opposed to adding to the one that is there.
+fn overwrites(step: &Step, key: &[u8]) -> bool {
+    let is_store = |name: &str| is_redis_update(name) && !redis_key::is_increment(name);
+    let statement = &step.statement;
+    step.has_effect()
+        && statement.keys.contains(key)
+        && (statement.is_script() || statement.commands.iter().any(|(name, _)| is_store(name)))
 }
 
 /// Whether these runs show that a key is a cache: it is a copy of other data, and is never computed
@@ -112,8 +179,15 @@ fn is_copied_from_rows(run: &Run, key: &KeyId) -> bool {
     let [one, other] = Role::OPERATIONS.map(|role| {
         BTreeSet::from_iter(run.steps_of(role).flat_map(|step| step.reply.first_row()))
     });
+    // What only the earlier writer has read, such as its buyer's id, equals the value by chance.
+    let last_write = run.performed().rfind(|(_, step)| overwrites(step, &key.1));
+    let computed = match last_write.map(|(_, step)| step.role()) {
+        Some(Role::A) => &one - &other,
+        Some(Role::B) => &other - &one,
+        _ => &one ^ &other,
+    };
     updated.any(|(_, value)| is_in_key(&record::text(value)))
-        || one.symmetric_difference(&other).any(|value| is_in_key(value))
+        || computed.iter().any(|value| is_in_key(value))
 }
 
 /// Why correct code may have this difference in a key, if it may. The difference is then a gap

@@ -118,12 +118,14 @@ fn in_endings(run: &Run, reference: &Reference, references: &References) -> Vec<
 
 /// Some servers report an exception just as a deliberate error, so only the message tells them apart.
 fn has_new_rpc_error(run: &Run, baseline: &Baseline<'_>) -> bool {
-    let messages = |run: &Run, role: Role| {
-        let errors = run.exchanges_of(role).flat_map(Exchange::rpc_errors);
-        Vec::from_iter(
-            errors.map(|it| tokens::skeleton(it["message"].as_str().unwrap_or_default())),
-        )
-    };
+    let messages =
+        |run: &Run, role: Role| {
+            let errors = run.exchanges_of(role).flat_map(Exchange::rpc_errors);
+            let is_generated = |word: &str| baseline.observer.generated.has_word(run, word);
+            Vec::from_iter(errors.map(|it| {
+                tokens::skeleton(it["message"].as_str().unwrap_or_default(), &is_generated)
+            }))
+        };
     let Outcome { refusals, errors, .. } = &run.outcome;
     refusals.keys().filter(|role| !errors.contains_key(role)).any(|role| {
         let is_known =

@@ -106,8 +106,9 @@ pub(crate) enum Gap {
     /// log for a swallowed exception.
     UnexplainedRefusal,
     /// Two recorded requests of one route change a common row, but no recorded state lets both run:
-    /// the second basket was filled only after the first was bought. Add `--lockstep`, or prepare
-    /// both requests before you send either.
+    /// the second basket was filled only after the first was bought. Unless it finds a
+    /// failure, the check is inconclusive. Add `--lockstep`, or prepare both requests before you
+    /// send either. If they cannot overlap in production, run once with `--accept`.
     UnracedPair,
 }
 

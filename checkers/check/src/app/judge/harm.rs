@@ -41,6 +41,10 @@ impl Harm {
         self.ambiguity == Some(Ambiguity::SplitWork { has_error_status: false })
     }
 
+    pub(crate) fn needs_answer(&self) -> bool {
+        self.ambiguity.as_ref().is_some_and(Ambiguity::needs_answer)
+    }
+
     /// What differs, as values of `--ignore`.
     pub(crate) fn subjects(&self) -> BTreeSet<String> {
         let named = self.differences.iter().filter(|it| it.source != Source::Reply);
@@ -56,11 +60,12 @@ impl Harm {
 
     /// Whether these earlier harms include all of this one.
     pub(crate) fn is_covered_by<'a>(&self, earlier: impl Iterator<Item = &'a Self>) -> bool {
-        // A plain warning must not hide a possible race, nor a guess what `--strict` fails.
+        // A plain warning must not hide a possible race, nor a guess what does not pass.
         let is_same = |it: &&Self| {
             it.verdict == self.verdict
                 && (self.ambiguity.is_none() || it.ambiguity.is_some())
                 && (self.is_guess() || !it.is_guess())
+                && (!self.needs_answer() || it.needs_answer())
         };
         let same: Vec<&Self> = earlier.filter(is_same).collect();
         let known: BTreeSet<String> = same.iter().flat_map(|it| it.subjects()).collect();

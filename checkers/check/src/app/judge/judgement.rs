@@ -178,7 +178,9 @@ fn consequence(comparison: &Comparison<'_>, difference: Difference) -> Consequen
             Some(remark) => key_gap(&(0, diff.name.into_bytes()), remark),
             None => Consequence::Harm(data_verdict(comparison), Some(diff)),
         },
-        Difference::KeyValue(key, diff) if data_keys::is_data(comparison.baseline, &key) => {
+        Difference::KeyValue(key, diff)
+            if data_keys::is_data(comparison.baseline, comparison.run, &key, &diff) =>
+        {
             Consequence::Harm(data_verdict(comparison), Some(diff))
         }
         Difference::Renaming
@@ -265,7 +267,9 @@ fn is_double_delete(Comparison { run, reference, .. }: &Comparison<'_>) -> bool 
 fn only_unkeyed_calls_differ(comparison: &Comparison<'_>) -> bool {
     comparison.differences.iter().all(|difference| match difference {
         Difference::Data(diff) => diff.is_unkeyed_call,
-        Difference::KeyValue(key, _) => !data_keys::is_data(comparison.baseline, key),
+        Difference::KeyValue(key, diff) => {
+            !data_keys::is_data(comparison.baseline, comparison.run, key, diff)
+        }
         other => !matches!(other, Difference::Renaming),
     })
 }

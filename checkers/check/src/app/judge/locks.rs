@@ -11,6 +11,7 @@ mod key_trace;
 pub(crate) mod leak;
 mod release;
 pub(crate) mod stale_holder;
+mod stampede;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -32,7 +33,7 @@ use crate::{
             ids::Role,
             lock_watch::{AcquireFailure, KeyIndex, LockConditions},
             plan::{Pause, Plan},
-            step::StepIndex,
+            step::{Step, StepIndex},
             verdict::LockFault,
         },
     },
@@ -152,6 +153,8 @@ pub(crate) struct Lock {
     pub ttl: Option<Duration>,
     /// Its step in the serial run. `None` while the key is not known to be a lock.
     pub acquire: Option<StepIndex>,
+    /// Whether its acquire is the same in every serial run, so that it stores no owner.
+    pub is_anonymous: bool,
     /// Those of the faults that its study tests.
     pub results: BTreeMap<LockFault, Result<Observation, Obstacle>>,
 }
@@ -188,6 +191,7 @@ impl LockStudy {
                 key: self.keys[key].clone(),
                 ttl: None,
                 acquire: None,
+                is_anonymous: false,
                 results: self.faults(key).map(|fault| (fault, Err(obstacle.clone()))).collect(),
             };
             (0..self.keys.len()).map(unknown).collect()
@@ -208,6 +212,7 @@ impl LockStudy {
                 key: self.keys[key].clone(),
                 ttl: assessment.serial.ttl(key),
                 acquire: Some(assessment.serial.index(acquire)),
+                is_anonymous: is_constant(assessment.serial.step(acquire), baseline),
                 results: self.faults(key).map(|fault| (fault, result(fault))).collect(),
             }
         };
@@ -241,6 +246,13 @@ impl LockStudy {
             Err(reason) => Err(Obstacle::FailedRun(reason.clone())),
         }
     }
+}
+
+/// Whether every step of the serial runs that is like this one has its arguments.
+fn is_constant(Step { statement, .. }: &Step, baseline: &Baseline<'_>) -> bool {
+    let steps = baseline.serial.iter().flat_map(|run| &run.steps);
+    let mut alike = steps.map(|step| &step.statement).filter(|it| it.label() == statement.label());
+    alike.all(|other| other.clauses.values == statement.clauses.values)
 }
 
 impl Assessment<'_> {

@@ -15,6 +15,7 @@ use crate::{
                 record::{self, Record, Source},
             },
             contention,
+            generated::{self, Generated},
             outcome::{Outcome, Run, UnhandledError},
             queue_keys,
             refusal::{self, Refusals},
@@ -26,6 +27,7 @@ use crate::{
             exit::Exit,
             history::{Ending, FinalState, History},
             ids::{Role, Slot},
+            plan::Plan,
             rpc,
             statement::{
                 parsed::MESSAGE_COMMANDS,
@@ -49,6 +51,7 @@ pub(crate) struct Observer {
     /// Which responses of A and of B are successes.
     successes: [Success; 2],
     refusals: [Refusals; 2],
+    pub generated: Generated,
     pub worker_names: WorkerNames,
     /// The Redis keys that every serial run reads.
     read_keys: BTreeSet<Vec<u8>>,
@@ -62,13 +65,16 @@ impl Observer {
             Success::learn(operations.get(role), roles, serial, ignored)
         });
 
+        let generated = Generated::learn(&Vec::from_iter(serial));
         let samples = Role::OPERATIONS.map(|role| {
             let success = &successes[usize::from(role == Role::B)];
             let mut runs = Vec::from_iter(serial.iter().filter(|run| {
                 success::only_response(run, role).is_some() && success.is_met(run, role)
             }));
             runs.sort_by_key(|run| run.plan.order.first() != Some(&role));
-            Vec::from_iter(runs.into_iter().map(|run| refusal::behavior(run, role, ignored)))
+            Vec::from_iter(
+                runs.into_iter().map(|run| refusal::behavior(run, role, ignored, &generated)),
+            )
         });
         let refusals = Role::OPERATIONS.map(|role| {
             let [own, other] =
@@ -80,9 +86,25 @@ impl Observer {
             ignored: ignored.clone(),
             successes,
             refusals,
+            generated,
             worker_names: WorkerNames::default(),
             read_keys: queue_keys::read_keys(serial),
         }
+    }
+
+    /// The orders that must run again, because a word of their only run decides an outcome, and may
+    /// be random.
+    pub(crate) fn orders_to_repeat(&self, serial: &[Run]) -> Vec<Plan> {
+        let has_error = |run: &Run| {
+            run.exchanges.iter().any(|it| rpc::internal_error(&it.body, &|_| false).is_some())
+        };
+        let depends_on_words = self.refusals.iter().any(|it| it.depends_on_words);
+        let is_unproven = |run: &&Run| {
+            self.generated.has_unproven_name(run)
+                || (depends_on_words || has_error(run)) && self.generated.has_unproven_text(run)
+        };
+        let single = serial.iter().filter(|run| !generated::is_repeated(run, serial.iter()));
+        single.filter(is_unproven).map(|run| run.plan.clone()).collect()
     }
 
     pub(super) fn success(&self, role: Role) -> &Success {
@@ -93,9 +115,9 @@ impl Observer {
         let refusals = |role: Role| &self.refusals[usize::from(role == Role::B)];
         let has_worked = |role: Role| {
             self.success(role).is_met(run, role)
-                && !refusals(role).is_refused(run, role, &self.ignored)
+                && !refusals(role).is_refused(run, role, &self.ignored, &self.generated)
         };
-        let says_no = |role: Role| refusals(role).has_refusal_reply(run, role);
+        let says_no = |role: Role| refusals(role).has_refusal_reply(run, role, &self.generated);
         // If both give the reply of the second one, it may only be a count that both have raised.
         has_worked(role) && (!says_no(role) || says_no(role.other()))
     }
@@ -147,6 +169,7 @@ impl Observer {
 
             ..Outcome::default()
         };
+        self.generated.mask_names(&mut outcome.records);
         for (&role, ending) in &run.endings {
             if self.has_succeeded(run, role) {
                 outcome.succeeded.insert(role);
@@ -162,8 +185,10 @@ impl Observer {
             if run.steps_of(role).any(Step::may_report_conflict) {
                 outcome.contended.insert(role);
             }
-            let in_body =
-                || (!outcome.succeeded.contains(&role)).then(|| error_in_body(run, role))?;
+            let in_body = || {
+                (!outcome.succeeded.contains(&role))
+                    .then(|| error_in_body(run, role, &self.generated))?
+            };
             if let Some(error) = unhandled_error(run, role, ending).or_else(in_body) {
                 if contention::has_given_up_waiting(run, role) {
                     outcome.timed_out.insert(role);
@@ -252,7 +277,7 @@ fn unhandled_error(run: &Run, role: Role, ending: &Ending) -> Option<UnhandledEr
 }
 
 /// The crash that a response reports without a 500.
-fn error_in_body(run: &Run, role: Role) -> Option<UnhandledError> {
+fn error_in_body(run: &Run, role: Role, generated: &Generated) -> Option<UnhandledError> {
     let responses =
         || run.exchanges_of(role).filter(|it| it.is_ok() || !it.rpc_errors().is_empty());
     let is_relayed = |step: &Step| {
@@ -261,7 +286,10 @@ fn error_in_body(run: &Run, role: Role) -> Option<UnhandledError> {
     if run.steps_of(role).any(is_relayed) {
         return Some(UnhandledError::Relayed);
     }
-    responses().find_map(|it| rpc::internal_error(&it.body)).map(UnhandledError::Internal)
+    let is_generated = |word: &str| generated.has_word(run, word);
+    responses()
+        .find_map(|it| rpc::internal_error(&it.body, &is_generated))
+        .map(UnhandledError::Internal)
 }
 
 /// Whether one of these keys is a lock that two actors tried to take.

@@ -12,7 +12,7 @@ use crate::{
             references::Reference,
             timeline::Timeline,
         },
-        model::{statement::reply::Reply, step::Step, table},
+        model::{statement::reply::Reply, step::Step},
     },
     engine::redis_command::KeyId,
 };
@@ -78,7 +78,7 @@ fn loose_cells(
 ) -> Vec<String> {
     let sets = |write: &Step, cell: &LooseCell<'_>| {
         let column = cell.column.to_lowercase();
-        write.statement.target == Some(table::word(cell.table))
+        write.statement.writes_table(cell.table)
             && write
                 .statement
                 .clauses

@@ -15,6 +15,7 @@ use std::{
 use crate::app::{
     judge::{
         cache_fill::{self, KeyUse, LaterWork},
+        generated::Generated,
         writes,
     },
     model::{
@@ -24,7 +25,7 @@ use crate::app::{
         ids::Role,
         statement::{parsed::MESSAGE_COMMANDS, reply::Reply, sql_facts::Kind},
         step::Step,
-        word_lists,
+        tokens, word_lists,
     },
     project::{ignored_data::Ignored, operation::Operation},
 };
@@ -36,6 +37,8 @@ pub(super) struct Refusals {
     writes: Writes,
     success_replies: Vec<ReplyWords>,
     refusal_replies: Vec<ReplyWords>,
+    /// Whether it has left out writes in a serial run, so that only its words tell how it fared.
+    pub depends_on_words: bool,
 }
 
 impl Refusals {
@@ -48,29 +51,43 @@ impl Refusals {
         let working = samples.iter().find(|it| !it.writes.is_empty());
         let Some(Behavior { writes, .. }) = working else { return Self::default() };
 
-        let recorded = operation.recorded().map(|request| &request.behavior);
-        let successes =
-            samples.iter().chain(recorded).filter(|it| it.writes.keys().eq(writes.keys()));
-        let success_replies = Vec::from_iter(successes.map(|it| it.reply.clone()));
+        let has_worked = |sample: &&Behavior| sample.writes.keys().eq(writes.keys());
+        let successes = samples.iter().filter(has_worked);
+        let mut success_replies = Vec::from_iter(successes.map(|it| it.reply.clone()));
+        // The generated words of a recorded reply were unknown when it was read.
+        let recorded = operation.recorded().map(|request| &request.behavior).filter(has_worked);
+        success_replies.extend(recorded.map(|it| it.reply.clone().shared_with(&success_replies)));
         let is_refused = |sample: &&Behavior| {
             needed_distance(&sample.writes, writes)
                 .is_some_and(|it| sample.reply.distance(&success_replies) >= it)
         };
         let refusal_replies =
             samples.iter().filter(is_refused).map(|it| it.reply.clone()).collect();
-        Self { writes: writes.clone(), success_replies, refusal_replies }
+        let depends_on_words = samples.iter().any(|it| it.writes.len() < writes.len());
+        Self { writes: writes.clone(), success_replies, refusal_replies, depends_on_words }
     }
 
     /// Whether an operation has left out its writes, and replied differently.
-    pub(super) fn is_refused(&self, run: &History, role: Role, ignored: &Ignored) -> bool {
-        let needed = needed_distance(&writes(run, role, ignored), &self.writes);
-        needed.is_some_and(|it| reply(run, role).distance(&self.success_replies) >= it)
+    pub(super) fn is_refused(
+        &self,
+        run: &History,
+        role: Role,
+        ignored: &Ignored,
+        generated: &Generated,
+    ) -> bool {
+        let needed = needed_distance(&stable_writes(run, role, ignored, generated), &self.writes);
+        needed.is_some_and(|it| reply(run, role, generated).distance(&self.success_replies) >= it)
     }
 
     /// Whether it has replied as a serial refusal does, whatever it wrote.
-    pub(super) fn has_refusal_reply(&self, run: &History, role: Role) -> bool {
+    pub(super) fn has_refusal_reply(
+        &self,
+        run: &History,
+        role: Role,
+        generated: &Generated,
+    ) -> bool {
         !self.refusal_replies.is_empty() && {
-            let reply = reply(run, role);
+            let reply = reply(run, role, generated);
             reply.distance(&self.refusal_replies) == ReplyDistance::Same
                 && reply.distance(&self.success_replies) != ReplyDistance::Same
         }
@@ -108,16 +125,34 @@ pub(super) fn deviates(recorded: &Behavior, run: &History, role: Role, ignored: 
     let own = writes(run, role, ignored);
     let needed = needed_distance(&own, &recorded.writes).unwrap_or(ReplyDistance::Wording);
     recorded.writes.keys().any(|name| !own.contains_key(name))
-        && reply(run, role).distance(slice::from_ref(&recorded.reply)) >= needed
+        && reply(run, role, &Generated::default()).distance(slice::from_ref(&recorded.reply))
+            >= needed
 }
 
-pub(crate) fn behavior(run: &History, role: Role, ignored: &Ignored) -> Behavior {
-    Behavior { writes: writes(run, role, ignored), reply: reply(run, role) }
+pub(crate) fn behavior(
+    run: &History,
+    role: Role,
+    ignored: &Ignored,
+    generated: &Generated,
+) -> Behavior {
+    let writes = stable_writes(run, role, ignored, generated);
+    Behavior { writes, reply: reply(run, role, generated) }
 }
 
-pub(super) fn reply(run: &History, role: Role) -> ReplyWords {
+pub(super) fn reply(run: &History, role: Role, generated: &Generated) -> ReplyWords {
+    let ids = run.new_ids();
+    let is_generated = |word: &str| ids.contains(word) || generated.has_word(run, word);
     let response = run.exchanges_of(role).next_back();
-    response.map(|response| ReplyWords::of(response, &run.new_ids())).unwrap_or_default()
+    response.map(|response| ReplyWords::of(response, &is_generated)).unwrap_or_default()
+}
+
+/// The writes of an operation, without their generated values.
+fn stable_writes(run: &History, role: Role, ignored: &Ignored, generated: &Generated) -> Writes {
+    let mut writes = writes(run, role, ignored);
+    for write in writes.values_mut() {
+        write.values.retain(|word| !generated.has_word(run, word));
+    }
+    writes
 }
 
 /// The steps of an operation that make a lasting change, other than to a lock, a session or a TTL.
@@ -189,7 +224,8 @@ pub(super) fn writes(run: &History, role: Role, ignored: &Ignored) -> Writes {
         // The values of inserts, appends and scripts are not kept. A refusal may log another text.
         if name.is_none() && !appends {
             for value in &statement.clauses.values {
-                write.values.extend(behavior::stable_words(value, &ids).map(str::to_owned));
+                let words = behavior::stable_words(value).filter(|word| !ids.contains(word));
+                write.values.extend(words.map(str::to_owned));
             }
         }
     }
@@ -213,13 +249,19 @@ pub(crate) fn is_released(run: &History, role: Role, key: &[u8]) -> bool {
     let Some(release) = uses.filter(|it| it.statement.may_delete_key()).last() else {
         return false;
     };
-    // An owner's token is a generated argument, other than a key or a number, that both steps pass.
+    // An owner's token is a long argument, other than a key or a number, that both steps pass. It
+    // looks generated, or the rival does not know it.
     //   acquire: EVALSHA <one script>     1 lock 9f3c27ab41 30000
     //   release: EVALSHA <another script> 1 lock 9f3c27ab41
+    let is_private_word = |value: &String| {
+        value.len() >= behavior::ID_MIN
+            && tokens::words(value).len() == 1
+            && run.steps_of(role.other()).all(|it| !it.statement.clauses.values.contains(value))
+    };
     let is_token = |value: &String| {
         !acquire.keys.contains(value.as_bytes())
             && value.parse::<f64>().is_err()
-            && behavior::stable_words(value, &BTreeSet::new()).next().is_none()
+            && (behavior::stable_words(value).next().is_none() || is_private_word(value))
             && release.statement.clauses.values.contains(value)
     };
     acquire.is_redis_claim()

@@ -8,6 +8,7 @@ use crate::app::{
             pattern::{Pattern, Sample},
             record::Record,
         },
+        generated::Generated,
         outcome::Run,
     },
     model::{
@@ -23,7 +24,9 @@ const ID_MAX: u32 = 10_000_000;
 
 /// Whether the same operations succeed, and change the same number of rows in the same columns.
 pub(crate) fn are_alike(one: &Run, other: &Run) -> bool {
-    let effects = [one, other].map(|it| it.outcome.effects().cloned().collect::<Vec<Record>>());
+    let mut effects = [one, other].map(|it| it.outcome.effects().cloned().collect::<Vec<Record>>());
+    let generated = Generated::learn(&[one, other]);
+    effects.iter_mut().for_each(|records| generated.mask_names(records));
     let samples = [0, 1].map(|it| Sample { records: &effects[it], clock: one.outcome.clock });
     one.outcome.succeeded == other.outcome.succeeded && Pattern::learn(&samples).is_some()
 }

@@ -13,7 +13,7 @@ use crate::{
             exchange::{self, REPLAYED},
             statement::{parsed::PLAIN_SETS, reply::Reply, sql_facts::Interior},
             step::Step,
-            table::{self, Change},
+            table::Change,
         },
     },
     engine::{process_group, redis_command, resp},
@@ -76,7 +76,7 @@ fn tables_with_delayed_jobs(run: &Run) -> impl Iterator<Item = String> {
     let clock = run.state.clock;
     let is_delayed = move |change: &&Change| {
         let polls = run.steps.iter().filter(|step| step.is_poll).map(|step| &step.statement);
-        let polls = polls.filter(|poll| poll.tables.contains(&table::word(&change.table.name)));
+        let polls = polls.filter(|poll| poll.tables.contains(&change.table.word()));
         change.table.columns.iter().zip(&change.row).any(|(column, value)| {
             let offset = value.as_ref().and_then(|value| clock::offset(value, clock));
             // A server may round a time up to the next second.

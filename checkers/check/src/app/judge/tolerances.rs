@@ -22,7 +22,7 @@ use crate::app::{
         plan::Experiment,
         statement::sql_facts::{Kind, Verb},
         step::Step,
-        table, word_lists,
+        word_lists,
     },
 };
 
@@ -280,8 +280,7 @@ fn is_session_write(comparison: &Comparison<'_>, difference: &Difference) -> boo
     let last_write = |run: &Run, role: Role| {
         let mut writes = run.steps_of(role).filter(|step| step.statement.kind == Kind::Write);
         let last = &writes.rfind(|step| step.has_effect())?.statement;
-        (last.target == Some(table::word(&diff.name)) && last.facts.verb != Verb::Delete)
-            .then(|| last.label())
+        (last.writes_table(&diff.name) && last.facts.verb != Verb::Delete).then(|| last.label())
     };
     let saves_as_usual = |role: &Role| {
         let own = last_write(run, *role);

@@ -8,7 +8,7 @@ use std::{
 
 use crate::app::{
     judge::{comparison::record::Record, outcome::Run},
-    model::{clock, table},
+    model::clock,
 };
 
 /// A table and a column.
@@ -30,9 +30,10 @@ impl WorkerNames {
             let first = usual
                 .get(&place)
                 .filter(|first| first.len() == 1 && own.len() == 1 && is_everywhere(&place))?;
-            let is_sent = swapped.steps.iter().any(|step| {
-                step.slot.is_worker() && step.statement.target == Some(table::word(&place.0))
-            });
+            let is_sent = swapped
+                .steps
+                .iter()
+                .any(|step| step.slot.is_worker() && step.statement.writes_table(&place.0));
             (*first != own && is_sent)
                 .then_some(((place, own.first()?.clone()), first.first()?.clone()))
         };

@@ -5,7 +5,7 @@ use crate::app::{
         history::History,
         statement::sql_facts::{Kind, Verb},
         step::Step,
-        table, word_lists,
+        word_lists,
     },
     project::ignored_data::Ignored,
 };
@@ -27,7 +27,7 @@ pub(super) fn is_lasting_work(run: &History, step: &Step, ignored: &Ignored) -> 
     let is_session = |name: &String| {
         let tables = run.state.changes.iter().map(|change| &change.table);
         let mut columns = tables
-            .filter(|table| table::word(&table.name) == *name)
+            .filter(|table| table.word() == *name)
             .flat_map(|table| &table.columns)
             .peekable();
         // A table whose rows have not changed is not recorded, and has had no effect either.

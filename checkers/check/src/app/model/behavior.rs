@@ -10,7 +10,7 @@ use serde_json::Value;
 use crate::app::model::{exchange::Exchange, tokens};
 
 /// From these lengths on, a word is a token: with a digit, and with both cases.
-const ID_MIN: usize = 8;
+pub(crate) const ID_MIN: usize = 8;
 const TOKEN_MIN: usize = 20;
 
 #[derive(Debug, Clone, Default)]
@@ -51,28 +51,26 @@ pub(crate) enum ReplyDistance {
 }
 
 impl ReplyWords {
-    /// `ids` are the keys of the run's new rows.
-    pub(crate) fn of(response: &Exchange, ids: &BTreeSet<&str>) -> Self {
+    /// `is_generated` selects the words to leave out, besides those that look like ids.
+    pub(crate) fn of(response: &Exchange, is_generated: &dyn Fn(&str) -> bool) -> Self {
         let text = String::from_utf8_lossy(&response.body);
         let mut words = Self::default();
-        words.add("", &serde_json::from_str(&text).unwrap_or_else(|_| text.into()), ids);
+        words.add("", &serde_json::from_str(&text).unwrap_or_else(|_| text.into()), is_generated);
         words
     }
 
-    fn add(&mut self, path: &str, value: &Value, ids: &BTreeSet<&str>) {
+    fn add(&mut self, path: &str, value: &Value, is_generated: &dyn Fn(&str) -> bool) {
+        let is_kept = |word: &&str| !is_generated(word);
         match value {
-            Value::Array(items) => items.iter().for_each(|item| self.add(path, item, ids)),
+            Value::Array(items) => items.iter().for_each(|item| self.add(path, item, is_generated)),
             Value::Object(members) => {
                 for (name, member) in members {
-                    self.add(
-                        &format!("{path}.{}", String::from_iter(stable_words(name, ids))),
-                        member,
-                        ids,
-                    );
+                    let name = String::from_iter(stable_words(name).filter(is_kept));
+                    self.add(&format!("{path}.{name}"), member, is_generated);
                 }
             }
             Value::String(text) => {
-                for word in stable_words(text, ids) {
+                for word in stable_words(text).filter(is_kept) {
                     let set = if word.contains(char::is_numeric) {
                         &mut self.numbers
                     } else {
@@ -81,8 +79,14 @@ impl ReplyWords {
                     set.insert(BuildHasherDefault::<DefaultHasher>::new().hash_one((path, word)));
                 }
             }
-            scalar => self.add(path, &scalar.to_string().into(), ids),
+            scalar => self.add(path, &scalar.to_string().into(), is_generated),
         }
+    }
+
+    /// Without the words that none of these replies has.
+    pub(crate) fn shared_with(mut self, others: &[Self]) -> Self {
+        self.words.retain(|word| others.iter().any(|other| other.words.contains(word)));
+        self
     }
 
     pub(crate) fn distance(&self, samples: &[Self]) -> ReplyDistance {
@@ -101,19 +105,16 @@ impl ReplyWords {
     }
 }
 
-/// The words of a text, without times, tokens and these ids.
-pub(crate) fn stable_words<'a>(
-    text: &'a str,
-    ids: &BTreeSet<&str>,
-) -> impl Iterator<Item = &'a str> {
-    let is_generated = |word: &str| {
-        let is_id = word.len() >= ID_MIN && word.contains(char::is_numeric);
-        let is_token = word.len() >= TOKEN_MIN
-            && word.contains(char::is_lowercase)
-            && word.contains(char::is_uppercase);
-        is_id || is_token || ids.contains(word)
-    };
-    tokens::words(text).into_iter().filter(move |word| tokens::is_word(word) && !is_generated(word))
+/// The words of a text, without those that look like times or tokens. A random word need not look
+/// like one: `judge/generated.rs` finds the others.
+pub(crate) fn stable_words(text: &str) -> impl Iterator<Item = &str> {
+    tokens::words(text).into_iter().filter(|word| tokens::is_word(word) && !looks_like_token(word))
+}
+
+pub(crate) fn looks_like_token(word: &str) -> bool {
+    let has_both_cases = word.contains(char::is_lowercase) && word.contains(char::is_uppercase);
+    word.len() >= ID_MIN && word.contains(char::is_numeric)
+        || word.len() >= TOKEN_MIN && has_both_cases
 }
 
 #[cfg(test)]
@@ -124,11 +125,7 @@ mod tests {
     fn only_what_the_samples_share_makes_a_reply_differ() {
         let words = |text: &str| {
             let mut words = ReplyWords::default();
-            words.add(
-                "",
-                &serde_json::from_str(text).unwrap_or_else(|_| text.into()),
-                &BTreeSet::new(),
-            );
+            words.add("", &serde_json::from_str(text).unwrap_or_else(|_| text.into()), &|_| false);
             words
         };
         for (samples, reply, expected) in [

@@ -219,10 +219,7 @@ impl History {
     }
 
     fn has_changed(&self, step: &Step) -> bool {
-        self.state
-            .changes
-            .iter()
-            .any(|change| step.statement.target == Some(table::word(&change.table.name)))
+        self.state.changes.iter().any(|change| step.statement.target == Some(change.table.word()))
     }
 
     /// Whether an operation has appended to a Redis key, or incremented it. Such a key is no cache.

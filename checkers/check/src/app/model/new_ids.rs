@@ -21,7 +21,7 @@ impl NewIds {
         for row in table::inserted(changes) {
             for (column, value) in row.cells() {
                 if column.is_key || TOKEN_LENGTHS.contains(&value.len()) {
-                    let place = (table::word(&row.table.name), column.name.clone());
+                    let place = (row.table.word(), column.name.clone());
                     ids.0.entry(place).or_default().push(value.to_owned());
                 }
             }

@@ -60,12 +60,16 @@ pub(crate) struct InternalError {
 }
 
 /// The first such error anywhere in a JSON response, or in a stream of JSON lines.
-pub(crate) fn internal_error(response: &[u8]) -> Option<InternalError> {
-    fn find(value: &Value) -> Option<InternalError> {
+pub(crate) fn internal_error(
+    response: &[u8],
+    is_generated: &dyn Fn(&str) -> bool,
+) -> Option<InternalError> {
+    fn find(value: &Value, is_generated: &dyn Fn(&str) -> bool) -> Option<InternalError> {
+        let find = |value| find(value, is_generated);
         match value {
             Value::Array(items) => items.iter().find_map(find),
             Value::Object(members) => {
-                as_internal(value).or_else(|| members.values().find_map(find))
+                as_internal(value, is_generated).or_else(|| members.values().find_map(find))
             }
             _ => None,
         }
@@ -73,12 +77,12 @@ pub(crate) fn internal_error(response: &[u8]) -> Option<InternalError> {
     serde_json::Deserializer::from_slice(response).into_iter().map_while(Result::ok).find_map(
         |mut value: Value| {
             value.sort_all_objects();
-            find(&value)
+            find(&value, is_generated)
         },
     )
 }
 
-fn as_internal(error: &Value) -> Option<InternalError> {
+fn as_internal(error: &Value, is_generated: &dyn Fn(&str) -> bool) -> Option<InternalError> {
     let message = error["message"].as_str().unwrap_or_default();
     let extensions = &error["extensions"];
     let labels = extensions.as_object().into_iter().flat_map(Map::values);
@@ -91,7 +95,7 @@ fn as_internal(error: &Value) -> Option<InternalError> {
     // The engine itself throws this class too, for a null that the schema forbids.
     let is_deliberate = class == Some("GraphQLError") && !message.contains("non-nullable");
     (is_explicit || label.is_some() && !is_deliberate).then(|| InternalError {
-        name: class.map_or_else(|| tokens::skeleton(message), str::to_owned),
+        name: class.map_or_else(|| tokens::skeleton(message, is_generated), str::to_owned),
         may_be_deliberate: !is_explicit
             && class.is_none()
             && label == Some("INTERNAL_SERVER_ERROR"),
@@ -144,8 +148,9 @@ mod tests {
 
     #[test]
     fn an_internal_error_has_a_code_or_says_so() {
-        let of =
-            |error: &Value| internal_error(format!("{{}}\n[{{\"error\": {error}}}]").as_bytes());
+        let of = |error: &Value| {
+            internal_error(format!("{{}}\n[{{\"error\": {error}}}]").as_bytes(), &|_| false)
+        };
         let is_internal = |error: &Value| of(error).is_some();
         let apollo = |message: &str, trace: &[&str]| json!({"message": message, "extensions": {"code": "INTERNAL_SERVER_ERROR", "stacktrace": trace}});
         assert!(!is_internal(&apollo("Conflict", &["GraphQLError: Conflict"])));

@@ -43,11 +43,20 @@ impl Table {
         let columns = columns.iter().enumerate().map(column).collect();
         Self { name: name.to_owned(), columns, quoted: String::new(), is_view: false }
     }
+
+    /// Its name as a word of a statement: without its schema. A quoted name may contain a dot.
+    pub(crate) fn word(&self) -> String {
+        let in_quotes = ['"', '`'].into_iter().find_map(|quote| {
+            Some(self.quoted.strip_suffix(quote)?.rsplit_once(&format!(".{quote}"))?.1)
+        });
+        in_quotes.or(self.name.rsplit('.').next()).unwrap_or_default().to_lowercase()
+    }
 }
 
-/// A table's name as a word of a statement.
-pub(crate) fn word(table: &str) -> String {
-    table.rsplit('.').next().unwrap_or_default().to_lowercase()
+/// Whether a word of a statement names the table that reports call `name`.
+pub(crate) fn is_called(name: &str, word: &str) -> bool {
+    let name = name.to_lowercase();
+    name.strip_suffix(word).is_some_and(|schema| schema.is_empty() || schema.ends_with('.'))
 }
 
 /// A row that the database has more or less often than the seed.
@@ -93,4 +102,25 @@ pub(crate) fn inserted(changes: &[Change]) -> impl Iterator<Item = &Change> {
     let removed = changes.iter().filter(|it| it.count < 0).map(|it| (&it.table.name, it.key()));
     let removed = BTreeSet::from_iter(removed);
     changes.iter().filter(move |it| it.count > 0 && !removed.contains(&(&it.table.name, it.key())))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_dot_outside_the_quotes_ends_the_schema() {
+        for (name, quoted, word) in [
+            ("shop.items", "shop.items", "items"),
+            ("shop.Items", r#"shop."Items""#, "items"),
+            ("shop.items", r#"public."shop.items""#, "shop.items"),
+            ("a.b.items", r#""a.b".items"#, "items"),
+            ("a.b.c.d", r#""a.b"."c.d""#, "c.d"),
+            ("shop.items", "`app`.`shop.items`", "shop.items"),
+        ] {
+            let table = Table { quoted: quoted.to_owned(), ..Table::with_key(name, &[]) };
+            assert_eq!(table.word(), word, "{quoted}");
+            assert!(is_called(name, word) && !is_called(name, &word[1..]), "{quoted}");
+        }
+    }
 }

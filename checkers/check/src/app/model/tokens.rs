@@ -65,7 +65,8 @@ pub(crate) fn affixes<'a>(words: &[&'a str]) -> (&'a str, &'a str) {
     (prefix, suffix.unwrap_or_default())
 }
 
-/// The text without the words that have digits, which are the ones that usually vary.
-pub(crate) fn skeleton(text: &str) -> String {
-    words(text).into_iter().filter(|word| !word.contains(|it: char| it.is_ascii_digit())).collect()
+/// The text without its generated words, and without those that have digits, which are mostly ids.
+pub(crate) fn skeleton(text: &str, is_generated: &dyn Fn(&str) -> bool) -> String {
+    let varies = |word: &str| word.contains(|it: char| it.is_ascii_digit()) || is_generated(word);
+    words(text).into_iter().filter(|word| !varies(word)).collect()
 }

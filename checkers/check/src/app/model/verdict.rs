@@ -54,7 +54,7 @@ pub(crate) enum Severity {
     Accepted,
 }
 
-/// What can be wrong with a Redis lock. Only `--require` makes it a verdict.
+/// What can be wrong with a Redis lock.
 #[derive(
     Debug,
     Clone,

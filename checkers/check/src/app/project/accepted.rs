@@ -1,6 +1,11 @@
-//! `locklab-accepted.toml`: the findings that the user knows of, and that do not fail the check.
+//! `locklab-accepted.toml`: the findings and gaps that the user knows of, and that let the check pass.
 
-use std::{collections::BTreeSet, fs, io::Write, path::Path};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fs,
+    io::Write,
+    path::Path,
+};
 
 use serde::Deserialize;
 use toml::Spanned;
@@ -150,11 +155,51 @@ impl AcceptedEntry {
     }
 }
 
+/// An entry for the requests of one route that never raced each other.
+#[derive(Debug)]
+pub(crate) struct AcceptedGap {
+    pub operations: BTreeSet<String>,
+    pub reason: String,
+    pub line: usize,
+}
+
+#[derive(Debug)]
+pub(crate) struct Accepted {
+    pub findings: Vec<AcceptedEntry>,
+    pub gaps: Vec<AcceptedGap>,
+}
+
+/// What `--accept` adds, each with its title.
+#[derive(Default)]
+pub(crate) struct NewEntries {
+    pub findings: Vec<(Fingerprint, String)>,
+    /// By their routes.
+    pub gaps: BTreeMap<BTreeSet<String>, String>,
+}
+
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct AcceptedFile {
     #[serde(default)]
     finding: Vec<Spanned<EntryTable>>,
+    #[serde(default)]
+    gap: Vec<Spanned<GapTable>>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, expecting = "a table that begins with [[gap]]")]
+struct GapTable {
+    #[serde(default)]
+    reason: String,
+    id: GapId,
+    operations: BTreeSet<String>,
+}
+
+/// The gaps that can be accepted.
+#[derive(Deserialize)]
+#[serde(rename_all = "kebab-case")]
+enum GapId {
+    UnracedPair,
 }
 
 #[derive(Deserialize)]
@@ -172,14 +217,21 @@ struct EntryTable {
 }
 
 /// The entries of the file in the working directory, if there is one.
-pub(super) fn read() -> Result<Vec<AcceptedEntry>, String> {
+pub(super) fn read() -> Result<Accepted, String> {
     parse(&toml_text::read(NAME)?.unwrap_or_default())
 }
 
-fn parse(text: &str) -> Result<Vec<AcceptedEntry>, String> {
+fn parse(text: &str) -> Result<Accepted, String> {
     let file: AcceptedFile = toml_text::parse(NAME, text)?;
+    let line_ends = Vec::from_iter(text.match_indices('\n').map(|(offset, _)| offset));
+    let line_at = |offset: usize| line_ends.partition_point(|end| *end < offset) + 1;
+    let gap = |table: Spanned<GapTable>| {
+        let line = line_at(table.span().start);
+        let GapTable { reason, id: GapId::UnracedPair, operations } = table.into_inner();
+        AcceptedGap { operations, reason, line }
+    };
     let entry = |table: Spanned<EntryTable>| {
-        let line = toml_text::line_number(text, table.span().start);
+        let line = line_at(table.span().start);
         let EntryTable { reason, operations, verdict, differences, statements, error, read } =
             table.into_inner();
         AcceptedEntry {
@@ -199,17 +251,23 @@ fn parse(text: &str) -> Result<Vec<AcceptedEntry>, String> {
             line,
         }
     };
-    Ok(file.finding.into_iter().map(entry).collect())
+    Ok(Accepted {
+        findings: file.finding.into_iter().map(entry).collect(),
+        gaps: file.gap.into_iter().map(gap).collect(),
+    })
 }
 
-/// Appends an entry for each finding, after its title as a comment. The rest of the file stays as
-/// the user wrote it.
-pub(crate) fn add(findings: &[(Fingerprint, String)]) -> Result<(), String> {
+/// Appends each entry, after its title as a comment. The rest of the file stays as the user wrote it.
+pub(crate) fn add(entries: &NewEntries) -> Result<(), String> {
+    if entries.findings.is_empty() && entries.gaps.is_empty() {
+        return Ok(());
+    }
     let old = toml_text::read(NAME)?;
-    let mut text = extended(old.as_deref().unwrap_or(HEADER), findings)?;
+    let mut text = extended(old.as_deref().unwrap_or(HEADER), entries)?;
     if fs::read(NAME).is_ok_and(|bytes| bytes.contains(&b'\r')) {
         text = text.replace('\n', "\r\n");
     }
+    toml_text::check_size(&format!("with the new entries, {NAME}"), text.len())?;
     // A rename, so that an interruption cannot cost the user's reasons.
     let write = || {
         let Ok(path) = fs::canonicalize(NAME) else { return fs::write(NAME, &text) };
@@ -222,7 +280,7 @@ pub(crate) fn add(findings: &[(Fingerprint, String)]) -> Result<(), String> {
         .map_err(|error| format!("cannot write {NAME}: {error}. Make it and its folder writable"))
 }
 
-fn extended(old: &str, findings: &[(Fingerprint, String)]) -> Result<String, String> {
+fn extended(old: &str, NewEntries { findings, gaps }: &NewEntries) -> Result<String, String> {
     // A JSON string is also a TOML string, except for this one character.
     let string =
         |text: &str| serde_json::Value::from(text).to_string().replace('\u{7f}', "\\u007f");
@@ -245,8 +303,17 @@ fn extended(old: &str, findings: &[(Fingerprint, String)]) -> Result<String, Str
         text.extend(read.iter().map(|read| format!("read = {}\n", string(read))));
         text.extend(error.iter().map(|error| format!("error = {}\n", string(error))));
     }
+    for (operations, title) in gaps {
+        text += &format!(
+            "\n# {}\n[[gap]]\nreason = \"\"\nid = \"unraced-pair\"\noperations = {}\n",
+            shorten(title, 300),
+            array(operations)
+        );
+    }
     parse(&text).map_err(|_| {
-        format!("cannot add to {NAME}. Begin each of its entries with a line [[finding]]")
+        format!(
+            "cannot add to {NAME}. Begin each of its entries with a line [[finding]] or [[gap]]"
+        )
     })?;
     Ok(text)
 }
@@ -271,16 +338,19 @@ mod tests {
         }
     }
 
+    fn with_finding(old: &str, finding: Fingerprint, title: &str) -> String {
+        let findings = vec![(finding, title.to_owned())];
+        extended(old, &NewEntries { findings, ..NewEntries::default() }).unwrap()
+    }
+
     #[test]
     fn adding_keeps_reasons_and_comments() {
-        let first =
-            extended(HEADER, &[(fingerprint(&["a.n"], &["SELECT a"]), "Race:\nline".to_owned())])
-                .unwrap();
+        let first = with_finding(HEADER, fingerprint(&["a.n"], &["SELECT a"]), "Race:\nline");
         let edited =
             first.replace("reason = \"\"", "reason = \"views only\" # ask finance") + "# the end";
-        let second = extended(&edited, &[(fingerprint(&["b"], &[]), String::new())]).unwrap();
+        let second = with_finding(&edited, fingerprint(&["b"], &[]), "");
         assert!(second.starts_with(&edited), "{second}");
-        let entries = parse(&second).unwrap();
+        let entries = parse(&second).unwrap().findings;
         assert_eq!((entries.len(), &*entries[0].reason, entries[0].line), (2, "views only", 5));
         assert_eq!(entries[0].fingerprint, fingerprint(&["a.n"], &["SELECT a"]));
     }
@@ -305,8 +375,8 @@ mod tests {
             read: read.map(str::to_owned),
             ..fingerprint(&["a.n"], &[])
         };
-        let text = extended(HEADER, &[(with_read(Some("SELECT a")), String::new())]).unwrap();
-        let entry = parse(&text).unwrap().remove(0).fingerprint;
+        let text = with_finding(HEADER, with_read(Some("SELECT a")), "");
+        let entry = parse(&text).unwrap().findings.remove(0).fingerprint;
         assert!(
             entry.covers_run(&with_read(Some("SELECT a"))) && entry.covers_run(&with_read(None))
         );
@@ -360,6 +430,7 @@ mod tests {
                 "line 2: missing key `differences`",
             ),
             ("[[finding]]\nreason = \"a\"\nresaon = \"b\"\n", "line 3: unknown key `resaon`"),
+            ("[[gap]]\nid = \"long-reply\"\n", "line 2: unknown variant `long-reply`"),
             ("[[finding]]\n<<<<<<< HEAD\n", "line 2: "),
         ] {
             let error = parse(text).unwrap_err();

@@ -160,12 +160,12 @@ pub struct CheckAppArgs {
     #[arg(long, value_name = "VERDICTS", ignore_case = true, value_delimiter = ',')]
     pub(crate) allow: Vec<Verdict>,
 
-    /// Faults of your Redis locks that fail the check, separated by commas. By default, they are
-    /// only reported
+    /// Faults of your Redis locks whose experiments must finish and pass, separated by commas.
+    /// `lease-expired` fails the check only if it is listed
     #[arg(long, value_name = "FAULTS", ignore_case = true, value_delimiter = ',')]
     pub(crate) require: Vec<LockFault>,
 
-    /// Add the findings to locklab-accepted.toml, so that only new ones fail later checks
+    /// Add the findings and unraced pairs to locklab-accepted.toml, so that only new ones fail later checks
     #[arg(long, conflicts_with = "replay")]
     pub(crate) accept: bool,
 

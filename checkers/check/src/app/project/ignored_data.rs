@@ -55,8 +55,9 @@ impl Ignored {
     pub(crate) fn has(&self, name: &str) -> bool {
         self.names.iter().any(|it| it.eq_ignore_ascii_case(name))
             || [&self.heartbeats, &self.background, &self.late]
-                .iter()
-                .any(|tables| tables.contains(&table::word(name)))
+                .into_iter()
+                .flatten()
+                .any(|word| table::is_called(name, word))
     }
 
     /// Whether a Redis key is ignored. `*` in a name stands for any text.
@@ -84,7 +85,7 @@ impl Ignored {
         self.heartbeats.contains(word)
             || self.background.contains(word)
             || self.late.contains(word)
-            || self.names.iter().any(|it| !it.starts_with("*.") && table::word(it) == word)
+            || self.names.iter().any(|it| !it.starts_with("*.") && table::is_called(it, word))
     }
 
     /// Rejects a name that is no table, no column, no outside call and no pattern of Redis keys.

@@ -16,7 +16,7 @@ use crate::app::{
         verdict::{LockFault, Severity, Verdict},
     },
     project::{
-        accepted::{self, AcceptedEntry, Fingerprint},
+        accepted::{self, Accepted, AcceptedEntry, Fingerprint},
         cli_flags::CheckAppArgs,
         database_kind::DatabaseKind,
         jobs::Jobs,
@@ -82,7 +82,7 @@ pub struct Project {
     pub(crate) has_hooks: bool,
     pub(crate) allowed: Vec<Verdict>,
     pub(crate) required: Vec<LockFault>,
-    pub(crate) accepted: Vec<AcceptedEntry>,
+    pub(crate) accepted: Accepted,
     /// Whether every finding is accepted, and added to the file.
     pub(crate) accepts_all: bool,
     /// Whether only some of the operations are checked.
@@ -269,7 +269,7 @@ impl Project {
     }
 
     pub(crate) fn accepted_entry(&self, finding: &Fingerprint) -> Option<&AcceptedEntry> {
-        self.accepted.iter().find(|entry| entry.matches(finding, &self.secrets))
+        self.accepted.findings.iter().find(|entry| entry.matches(finding, &self.secrets))
     }
 
     /// How long the experiments on Redis locks may take, after `time`.

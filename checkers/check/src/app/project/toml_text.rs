@@ -7,19 +7,43 @@ use std::{
 
 use serde::de::DeserializeOwned;
 
-use crate::engine::text::shorten;
+use crate::{
+    app::project::toml_depth::{self, DEPTH_MAX},
+    engine::text::shorten,
+};
 
-const SIZE_MAX: u64 = 1 << 20;
+const SIZE_MAX: usize = 1 << 20;
 
 /// `None` if the file does not exist.
 pub(super) fn read(name: &str) -> Result<Option<String>, String> {
     let mut bytes = Vec::new();
-    match File::open(name).and_then(|file| file.take(SIZE_MAX + 1).read_to_end(&mut bytes)) {
-        Ok(size) if size as u64 > SIZE_MAX => Err(format!("{name} is larger than 1 MiB")),
-        Ok(_) => decode(name, &bytes).map(Some),
+    match File::open(name).and_then(|file| file.take(SIZE_MAX as u64 + 1).read_to_end(&mut bytes)) {
+        Ok(size) => {
+            check_size(name, size)?;
+            let text = decode(name, &bytes)?;
+            check_depth(name, &text)?;
+            Ok(Some(text))
+        }
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
         Err(error) => Err(format!("cannot read {name}: {error}")),
     }
+}
+
+pub(super) fn check_size(name: &str, bytes: usize) -> Result<(), String> {
+    if bytes > SIZE_MAX {
+        return Err(format!(
+            "{name} is larger than its limit of 1 MiB. Remove what you do not need"
+        ));
+    }
+    Ok(())
+}
+
+fn check_depth(name: &str, text: &str) -> Result<(), String> {
+    let Some(offset) = toml_depth::first_excess(text) else { return Ok(()) };
+    let cause = format!(
+        "tables and arrays nest deeper than the limit of {DEPTH_MAX} levels. Flatten this value"
+    );
+    Err(locate(name, text, offset, &cause))
 }
 
 /// PowerShell writes UTF-16 with a byte order mark.
@@ -57,6 +81,6 @@ pub(super) fn locate(name: &str, text: &str, offset: usize, cause: &str) -> Stri
     format!("{name}, line {number}: {}\n  {line}", shorten(cause, 500))
 }
 
-pub(super) fn line_number(text: &str, offset: usize) -> usize {
+fn line_number(text: &str, offset: usize) -> usize {
     text.as_bytes()[..offset.min(text.len())].split(|byte| *byte == b'\n').count()
 }

@@ -18,6 +18,7 @@ use crate::app::{
     model::{
         exchange::{Call, Exchange},
         ids::Slot,
+        key_forms::KeyForms,
         statement::{
             catalog::Catalog,
             parsed::{Label, Statement},
@@ -129,6 +130,7 @@ pub(crate) struct Traffic {
     pub exchanges: Vec<Exchange>,
     pub calls: Vec<Call>,
     pub rewrite: Option<Rewrite>,
+    key_forms: KeyForms,
     /// What the applications sent outside of an operation, and their background statements.
     pub application_idle: IdleLog,
     pub worker_idle: IdleLog,
@@ -519,6 +521,10 @@ impl Gate {
         self.update(|traffic| traffic.rewrite = rewrite);
     }
 
+    pub(crate) fn set_key_forms(&self, forms: KeyForms) {
+        self.update(|traffic| traffic.key_forms = forms);
+    }
+
     pub(crate) fn add_background(&self, labels: &BTreeSet<Label>) {
         self.update(|traffic| traffic.background.extend(labels));
     }
@@ -693,7 +699,8 @@ impl Traffic {
             && (self.polls.labels.contains(&self.polls.label_of(&step.statement))
                 || step.statement.is_blocking());
         let earlier = self.steps.iter().filter(|other| other.slot == step.slot && !step.is_poll);
-        step.statement = step.statement.after_draws(earlier.flat_map(Step::random_members));
+        step.statement =
+            step.statement.after_draws(earlier.flat_map(Step::random_members), &self.key_forms);
         step.request = self.exchanges.iter().rposition(|it| it.slot == step.slot);
         if !step.is_poll {
             self.clients[step.slot].unstarted_job = None;

@@ -15,7 +15,7 @@ use crate::{
                 footprint::AccessSet, parsed::Statement, sql_facts::Kind, sql_tokenizer::VALUE_MAX,
             },
             step::Step,
-            table::{self, Change},
+            table::Change,
         },
         project::ignored_data::Ignored,
     },
@@ -52,7 +52,7 @@ impl RowUse {
         let mut uses = Self::default();
         let changes = run.state.changes.iter().filter(|change| !ignored.has(&change.table.name));
         let keys = run.state.key_changes.iter().flatten();
-        uses.written.extend(changes.clone().map(|change| table::word(&change.table.name)));
+        uses.written.extend(changes.clone().map(|change| change.table.word()));
         uses.written.extend(keys.map(|change| redis_key::pattern(&change.key.1)));
         uses.used.clone_from(&uses.written);
         run.steps.iter().for_each(|step| uses.add_resources(step, ignored));
@@ -84,7 +84,7 @@ impl RowUse {
     }
 
     fn add_row(&mut self, change: &Change) {
-        let name = table::word(&change.table.name);
+        let name = change.table.word();
         let TableUse { rows, written, .. } = self.tables.entry(name.clone()).or_default();
         rows.insert(&name, &[change.key().join(",")].into());
         for (column, value) in change.cells() {

@@ -9,7 +9,7 @@ use std::{
 use tokio::time::{Duration, Instant};
 
 use crate::app::{
-    judge::{refusal, success},
+    judge::{generated::Generated, refusal, success},
     model::{
         history::History, ids::Role, new_ids::NewIds, statement::parsed::Label, step::Step,
         table::Change,
@@ -78,7 +78,7 @@ impl Observed {
             || recorded_request::looks_static(&request.method, &request.uri);
         let writes = success::has_written(&run, Role::A, ignored);
         if writes {
-            request.behavior = refusal::behavior(&run, Role::A, ignored);
+            request.behavior = refusal::behavior(&run, Role::A, ignored, &Generated::default());
         }
         request.recorded_at = responded_at;
         request.tables = run.steps.iter().flat_map(|step| step.statement.tables.clone()).collect();

@@ -65,7 +65,8 @@ pub(super) struct Content {
 
 #[derive(Debug, Serialize)]
 pub(super) struct AcceptedContent {
-    pub id: Verdict,
+    /// That of a verdict, or of a gap.
+    pub id: String,
     pub operations: Option<[String; 2]>,
     pub title: String,
     /// The user's. `None` if this check has just accepted it.

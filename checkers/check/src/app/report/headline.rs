@@ -4,30 +4,29 @@ use std::collections::BTreeSet;
 
 use locklab_report::counted;
 
-use crate::app::{
-    judge::{credibility, gap::Gap, harm::Harm},
-    model::{
-        coverage::Shard,
-        ids::Role,
-        verdict::{Severity, Verdict},
-    },
-    project::{
-        accepted::{self, AcceptedEntry},
-        operation_pair::OperationPair,
-        settings::Project,
-    },
-    report::{
-        content::{
-            AcceptedContent, Caveats, Conclusion, Content, Counts, FindingContent, OutdatedContent,
-            PairContent, Tally, locks::LockContent,
+use crate::{
+    app::{
+        judge::{credibility, gap::Gap, harm::Harm},
+        model::{
+            coverage::Shard,
+            ids::Role,
+            verdict::{Severity, Verdict},
         },
-        finding_content, finding_title, gaps_and_excuses, lock_content, masking, scope,
+        project::{accepted, operation_pair::OperationPair, settings::Project},
+        report::{
+            content::{
+                AcceptedContent, Caveats, Conclusion, Content, Counts, FindingContent,
+                OutdatedContent, PairContent, Tally, locks::LockContent,
+            },
+            finding_content, finding_title, gaps_and_excuses, lock_content, masking, scope,
+        },
+        results::{
+            check_result::{CheckResult, Place},
+            finding::Finding,
+            pair_result::PairResult,
+        },
     },
-    results::{
-        check_result::{CheckResult, Place},
-        finding::Finding,
-        pair_result::PairResult,
-    },
+    engine::text::list,
 };
 
 /// The most reasons for an inconclusive result that are given, and the most pairs named for each.
@@ -70,6 +69,7 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
         .chain(doubts(&pairs))
         .chain(hidden)
         .chain(lock_content::unchecked_requirement(check))
+        .chain(unraced(check))
         .reduce(|one, next| format!("{one}\n{next}"));
     let reason = check.aborted.clone().or(doubts).or_else(|| {
         // A shard may own no schedule.
@@ -84,7 +84,9 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
     let passing = check.pairs.iter().filter(|pair| pair.failures().next().is_none());
     let mut caveats = caveats(check, &passing.collect::<Vec<_>>());
     caveats.gaps.extend(check.recording.iter().flat_map(gaps_and_excuses::gaps_of_recording));
-    let strict_gap = caveats.gaps.first().filter(|_| check.project.is_strict && failure.is_none());
+    // An unraced pair has a reason of its own, unless it is accepted.
+    let strict_gap = caveats.gaps.iter().find(|gap| gap.id != Gap::UnracedPair);
+    let strict_gap = strict_gap.filter(|_| check.project.is_strict && failure.is_none());
     let reason =
         reason.or_else(|| Some(format!("{}, which --strict does not accept", strict_gap?.text)));
     let blocked = check.testbed.blocked_services.clone();
@@ -103,7 +105,7 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
     if let Some(sentences) = findings.iter().find_map(possible_race).filter(|_| failure.is_none()) {
         headline = format!("{sentences} {headline}");
     }
-    let outdated = check.outdated_entries().into_iter().map(outdated).collect();
+    let outdated = outdated(check);
     Content {
         result,
         headline,
@@ -123,6 +125,23 @@ fn possible_race(finding: &FindingContent) -> Option<String> {
     let question = &finding.question.as_ref()?.text;
     let place = finding.operations.as_ref().map(finding_title::pair_phrase).unwrap_or_default();
     Some(format!("Possible race{place}. {question}"))
+}
+
+/// Why the requests that never raced keep the check from passing.
+fn unraced(check: &CheckResult<'_>) -> Option<String> {
+    let gaps = check.unraced_gaps().into_iter().filter(|gap| !gap.is_accepted);
+    let pairs = Vec::from_iter(gaps.map(|gap| gap.requests.join(" + ")));
+    let remedy = match check.project.is_recorded_by_hand() {
+        true => "record again, and prepare both requests before you send either",
+        false => "add --lockstep",
+    };
+    (!pairs.is_empty()).then(|| {
+        format!(
+            "{} never raced, although both change the same data. To race them, {remedy}. If they \
+             cannot overlap in production, run once with --accept.",
+            list(pairs)
+        )
+    })
 }
 
 /// Each reason why pairs are inconclusive, after their names.
@@ -176,7 +195,7 @@ fn merged(check: &CheckResult<'_>, cause: &[(Place, &Finding)]) -> FindingConten
     content
 }
 
-/// One for each entry of the file, and for each finding that is to be added.
+/// One for each entry of the file, and for each finding or gap that is to be added.
 fn accepted(check: &CheckResult<'_>) -> Vec<AcceptedContent> {
     let mut lines = BTreeSet::new();
     let findings =
@@ -185,24 +204,35 @@ fn accepted(check: &CheckResult<'_>) -> Vec<AcceptedContent> {
         let operations = &check.pairs[place.pair].baseline.operations;
         let entry = check.pairs[place.pair].accepted_entry(&finding.fingerprint);
         entry.is_none_or(|entry| lines.insert(entry.line)).then(|| AcceptedContent {
-            id: finding.harm.verdict,
+            id: finding.harm.verdict.to_string(),
             operations: operations.names(),
             title: finding_title::headline(finding, operations),
             reason: entry.map(|entry| entry.reason.clone()),
         })
     };
-    findings.filter_map(content).collect()
+    let gaps = check.unraced_gaps().into_iter().filter(|gap| gap.is_accepted);
+    let gaps = gaps.map(|gap| AcceptedContent {
+        id: Gap::UnracedPair.to_string(),
+        operations: Some(gap.requests.clone()),
+        title: gap.title(),
+        reason: gap.entry.map(|entry| entry.reason.clone()),
+    });
+    findings.filter_map(content).chain(gaps).collect()
 }
 
-fn outdated(AcceptedEntry { fingerprint, line, .. }: &AcceptedEntry) -> OutdatedContent {
-    let operations = Vec::from_iter(fingerprint.operations.clone()).join(" + ");
-    let place = if operations.is_empty() { operations } else { format!(" in {operations}") };
-    let text = format!(
-        "`{}`{place}. You can delete its entry at {}:{line}.",
-        fingerprint.verdict,
-        accepted::NAME
-    );
-    OutdatedContent { line: *line, text }
+fn outdated(check: &CheckResult<'_>) -> Vec<OutdatedContent> {
+    let content = |id: String, operations: &BTreeSet<String>, line: usize| {
+        let operations = Vec::from_iter(operations.clone()).join(" + ");
+        let place = if operations.is_empty() { operations } else { format!(" in {operations}") };
+        let text = format!("`{id}`{place}. You can delete its entry at {}:{line}.", accepted::NAME);
+        OutdatedContent { line, text }
+    };
+    let findings = check.outdated_entries().into_iter().map(|entry| {
+        content(entry.fingerprint.verdict.to_string(), &entry.fingerprint.operations, entry.line)
+    });
+    let gaps = check.outdated_gaps().into_iter();
+    let gaps = gaps.map(|gap| content(Gap::UnracedPair.to_string(), &gap.operations, gap.line));
+    findings.chain(gaps).collect()
 }
 
 fn without_runs(operations: &OperationPair<'_>, result: Conclusion, reason: &str) -> PairContent {
@@ -284,6 +314,13 @@ fn doubt(pair: &PairResult<'_>, project: &Project, caveats: &Caveats) -> Option<
     }
     if let Some(text) = unconfirmed(pair) {
         return Some(text);
+    }
+    if pair.has_open_question() {
+        return Some(
+            "a broken and a correct program can both send these commands. If the race below is a \
+             bug, fix it. If it is harmless, run once with --accept."
+                .to_owned(),
+        );
     }
     if pair.has_closed_procedure && project.severity(Verdict::Procedure) == Severity::Failure {
         return Some(

@@ -69,12 +69,8 @@ fn add_passes(part: &mut Part, project: &Project, content: &Content) {
         (Verdict::Error, true),
     ];
     let is_found = |verdict: Verdict| {
-        content
-            .findings
-            .iter()
-            .map(|finding| finding.id)
-            .chain(content.accepted.iter().map(|finding| finding.id))
-            .any(|id| id == verdict)
+        content.findings.iter().any(|finding| finding.id == verdict)
+            || content.accepted.iter().any(|finding| finding.id == verdict.to_string())
     };
     for (verdict, _) in
         tested.into_iter().filter(|(verdict, is_tested)| *is_tested && !is_found(*verdict))

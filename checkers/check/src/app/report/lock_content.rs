@@ -26,7 +26,7 @@ pub(super) const HEADING: &str = "Redis locks";
 pub(super) fn of(result: &CheckResult<'_>) -> Vec<LockContent> {
     let content = |lock: &LockSummary| {
         let checks =
-            Vec::from_iter(lock.checks.iter().filter_map(|(id, it)| check(result, id, it)));
+            Vec::from_iter(lock.checks.iter().filter_map(|(id, _)| check(result, lock, id)));
         let with_status =
             |status| checks.iter().filter(|it| it.status == status).map(|it| it.id).collect();
         LockContent {
@@ -55,12 +55,13 @@ fn status(check: &LockCheck) -> Status {
 }
 
 /// The worst result. Each operation has its own line and numbers, so only equal ones are merged.
-fn check(result: &CheckResult<'_>, id: LockFault, checks: &[LockCheck]) -> Option<CheckContent> {
+fn check(result: &CheckResult<'_>, lock: &LockSummary, id: LockFault) -> Option<CheckContent> {
+    let checks = &lock.checks[id];
     let worst = status(checks.first()?);
     let mut groups: Vec<(CheckContent, BTreeSet<String>)> = Vec::new();
     let mut operations = BTreeSet::new();
     for check in checks.iter().filter(|check| status(check) == worst) {
-        let content = occurrence(result, id, check)?;
+        let content = occurrence(result, lock, id, check)?;
         let pair = &result.pairs[check.pair].baseline.operations;
         let is_of_pair =
             id == LockFault::LeaseExpired && check.finding.is_some() && !pair.has_one_operation();
@@ -93,7 +94,12 @@ fn check(result: &CheckResult<'_>, id: LockFault, checks: &[LockCheck]) -> Optio
     Some(CheckContent { operations, others: contents.collect(), ..first })
 }
 
-fn occurrence(result: &CheckResult<'_>, id: LockFault, check: &LockCheck) -> Option<CheckContent> {
+fn occurrence(
+    result: &CheckResult<'_>,
+    lock: &LockSummary,
+    id: LockFault,
+    check: &LockCheck,
+) -> Option<CheckContent> {
     let project = result.project;
     let pair = &result.pairs[check.pair].baseline.operations;
     let finding = check.finding.as_ref().map(|finding| finding_content::finding(finding, pair));
@@ -119,7 +125,7 @@ fn occurrence(result: &CheckResult<'_>, id: LockFault, check: &LockCheck) -> Opt
         text,
         source: culprit.map(|line| line.source.clone()).unwrap_or_default(),
         fix: fix.map(|fix| fix.text.clone()),
-        is_required: project.required.contains(&id),
+        is_finding: lock.is_finding(id, project),
         finding,
     })
 }
@@ -127,7 +133,7 @@ fn occurrence(result: &CheckResult<'_>, id: LockFault, check: &LockCheck) -> Opt
 /// The faults that are no findings.
 fn tolerated(locks: &[LockContent]) -> Vec<String> {
     let checks = locks.iter().flat_map(|lock| &lock.checks);
-    let faults = checks.filter(|it| it.status == Status::Fault && !it.is_required);
+    let faults = checks.filter(|it| it.status == Status::Fault && !it.is_finding);
     BTreeSet::from_iter(faults.map(|it| it.id)).iter().map(LockFault::to_string).collect()
 }
 

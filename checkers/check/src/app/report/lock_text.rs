@@ -43,7 +43,7 @@ fn write_checks(writer: &mut Writer, checks: &[CheckContent]) {
         Status::NotChecked | Status::Unclear => AnsiColor::Yellow.on_default(),
         Status::Ok | Status::NotApplicable => Style::new(),
     };
-    if *status == Status::Fault && check.is_required {
+    if *status == Status::Fault && check.is_finding {
         return writer.paragraph(INDENT, &format!("{ids}: {status}. See above."), style);
     }
     for occurrence @ CheckContent { text, .. } in check.occurrences() {

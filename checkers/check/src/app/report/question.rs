@@ -8,7 +8,7 @@ use crate::app::{
 
 pub(super) fn of(ambiguity: &Ambiguity, project: &Project) -> Question {
     match ambiguity {
-        Ambiguity::GuardOrCache(key) => {
+        Ambiguity::GuardOrCache { key, .. } => {
             let key = (0, key.clone());
             let name = lock_wording::key(&key, project);
             Question {

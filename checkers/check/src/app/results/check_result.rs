@@ -38,14 +38,16 @@ pub(crate) struct CheckResult<'a> {
 }
 
 impl CheckResult<'_> {
-    /// Also makes each fault of `--require` a finding of its pair.
+    /// Also makes the faults findings of their pairs.
     pub(crate) fn summarize_locks(&mut self) {
         for (number, pair) in self.pairs.iter().enumerate() {
             pair.locks.iter().for_each(|result| result.summarize(number, &mut self.locks));
         }
-        let all = self.locks.iter().flat_map(|lock| &lock.checks);
-        let required = all.filter(|(fault, _)| self.project.required.contains(fault));
-        for (_, checks) in required {
+        let project = self.project;
+        let counted = self.locks.iter().flat_map(|lock| {
+            lock.checks.iter().filter(move |(fault, _)| lock.is_finding(*fault, project))
+        });
+        for (_, checks) in counted {
             let faults = || checks.iter().filter(|check| check.is_fault());
             for check in faults() {
                 let Some(mut finding) = check.finding.clone() else { continue };
@@ -178,6 +180,7 @@ impl CheckResult<'_> {
         };
         project
             .accepted
+            .findings
             .iter()
             .filter(|_| project.shard == Shard::WHOLE)
             .filter(is_outdated)

@@ -18,7 +18,7 @@ use crate::{
             step::Step,
             verdict::{LockFault, Severity},
         },
-        project::accepted::Fingerprint,
+        project::{accepted::Fingerprint, settings::Project},
         results::finding::{Finding, FollowUp},
     },
     engine::redis_command::KeyId,
@@ -45,6 +45,8 @@ pub(crate) struct LockSummary {
     pub ttl: Option<Duration>,
     /// Whether runs have shown that the key is a lock.
     pub is_confirmed: bool,
+    /// Whether its acquire stores no owner.
+    pub is_anonymous: bool,
     /// The line of its acquire.
     pub source: Vec<SourceLine>,
     /// Those of each study, the worst first.
@@ -59,6 +61,28 @@ pub(crate) struct LockCheck {
     pub result: Result<Observation, Obstacle>,
     /// Shows a fault or a leftover.
     pub finding: Option<Finding>,
+}
+
+impl LockSummary {
+    /// Whether this fault is a finding, if a run has shown it. Every lease expires under a long
+    /// enough pause, and most teams rely on one knowingly.
+    pub(crate) fn is_finding(&self, fault: LockFault, project: &Project) -> bool {
+        project.required.contains(&fault)
+            || match fault {
+                LockFault::LeaseExpired => false,
+                LockFault::LateRelease | LockFault::LockLeak => !self.may_be_cooldown(),
+                LockFault::NoTtl | LockFault::FailOpen => true,
+            }
+    }
+
+    /// Whether the key may only delay the next attempt after a refusal: it has no owner, it stays
+    /// after a refusal, and the data is right without it. Case: `lock-penalty_after_refusal`.
+    fn may_be_cooldown(&self) -> bool {
+        let worst = |fault: LockFault| self.checks[fault].first().map(|check| &check.result);
+        self.is_anonymous
+            && matches!(worst(LockFault::LockLeak), Some(Ok(Observation::Fault(_))))
+            && matches!(worst(LockFault::LeaseExpired), Some(Ok(Observation::Holds(_))))
+    }
 }
 
 impl LockCheck {
@@ -96,6 +120,7 @@ impl LockResult<'_> {
                         key: lock.key.clone(),
                         ttl: None,
                         is_confirmed: false,
+                        is_anonymous: false,
                         source: Vec::new(),
                         checks: EnumMap::default(),
                     });
@@ -105,6 +130,7 @@ impl LockResult<'_> {
             let summary = &mut summaries[index];
             if let Some(acquire) = lock.acquire.filter(|_| !summary.is_confirmed) {
                 summary.is_confirmed = true;
+                summary.is_anonymous = lock.is_anonymous;
                 summary.ttl = lock.ttl;
                 let serial = study.runs[0].run.as_ref().ok().zip(sources.get(&0));
                 summary.source.extend(serial.iter().flat_map(|(run, it)| it.of(run, acquire)));

@@ -241,7 +241,7 @@ impl<'a> PairResult<'a> {
                     && entry.matches(other, &project.secrets)
             })
         };
-        let mut entries = project.accepted.iter();
+        let mut entries = project.accepted.findings.iter();
         project.accepted_entry(fingerprint).or_else(|| {
             entries.find(|entry| {
                 entry.matches_run(fingerprint, &project.secrets) && !is_claimed(entry)
@@ -251,15 +251,27 @@ impl<'a> PairResult<'a> {
 
     fn severity(&self, harm: &Harm, fingerprint: &Fingerprint, is_accepted: bool) -> Severity {
         let operations = &self.baseline.operations;
-        let mut former_verdicts = fingerprint.former_harms.iter().map(|(verdict, _)| verdict);
-        let was_allowed =
-            former_verdicts.any(|verdict| operations.project.allowed.contains(verdict));
         match operations.project.severity(fingerprint.verdict) {
             Severity::Note => Severity::Note,
             _ if is_accepted || self.accepted_entry(fingerprint).is_some() => Severity::Accepted,
-            _ if was_allowed || harm.is_guess() || operations.may_be_reset() => Severity::Warning,
+            _ if harm.is_guess() || self.is_tolerated(fingerprint) => Severity::Warning,
             severity => severity,
         }
+    }
+
+    /// Whether the user has allowed a finding, under any of its verdicts, or it is in a reset.
+    fn is_tolerated(&self, fingerprint: &Fingerprint) -> bool {
+        let operations = &self.baseline.operations;
+        let former = fingerprint.former_harms.iter().map(|(verdict, _)| verdict);
+        let mut verdicts = former.chain([&fingerprint.verdict]);
+        verdicts.any(|it| operations.project.allowed.contains(it)) || operations.may_be_reset()
+    }
+
+    /// Whether a possible race keeps it from passing, until the user accepts or allows that.
+    pub(crate) fn has_open_question(&self) -> bool {
+        self.findings.iter().any(|Finding { severity, harm, fingerprint, .. }| {
+            *severity == Severity::Warning && harm.needs_answer() && !self.is_tolerated(fingerprint)
+        })
     }
 
     fn finding(&self, harm: Harm, run: Run, schedule_number: usize, is_accepted: bool) -> Finding {

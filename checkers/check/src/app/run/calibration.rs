@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use crate::{
-    app::{run::work_after_response::Background, waits::Timing},
+    app::{model::key_forms::KeyForms, run::work_after_response::Background, waits::Timing},
     engine::redis_command::KeyId,
 };
 
@@ -22,6 +22,7 @@ pub(crate) struct Calibration {
     /// The Redis keys that earlier runs have set. They are compared even if a run does not write
     /// them.
     pub keys: BTreeSet<KeyId>,
+    pub key_forms: KeyForms,
 }
 
 impl Calibration {
@@ -46,6 +47,7 @@ impl Calibration {
         self.restart_reason = self.restart_reason.or_else(|| other.restart_reason.clone());
         self.is_relayed &= other.is_relayed;
         self.keys.extend(other.keys.iter().cloned());
+        self.key_forms.extend(&other.key_forms);
         self
     }
 }

@@ -143,6 +143,7 @@ impl<'a> Runner<'a> {
         let started = Instant::now();
 
         self.reset(operations).await?;
+        self.testbed.gate().set_key_forms(self.calibration.key_forms.clone());
         let start = clock::unix_now();
         let identities = self.prepare(operations).await?;
         let performed = Box::pin(self.perform(operations, plan, conditions, &identities)).await;

@@ -18,7 +18,10 @@ use crate::{
         testbed::servers::Testbed,
         waits,
     },
-    engine::inconclusive::{Fallible, inconclusive},
+    engine::{
+        inconclusive::{Fallible, inconclusive},
+        redis_command,
+    },
 };
 
 #[derive(Debug, Clone, Default)]
@@ -66,7 +69,7 @@ impl Background {
                 idle.statement
                     .commands
                     .iter()
-                    .any(|(name, _)| is_redis_update(name) || name == "DEL")
+                    .any(|(name, _)| is_redis_update(name) || redis_command::is_delete(name))
             };
             let writes =
                 late.iter().filter(|(_, it)| is_compared_write(it, ignored) || sets_key(it));

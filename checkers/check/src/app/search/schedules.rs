@@ -42,7 +42,10 @@ use crate::{
             serial_runs::{self, sample},
         },
     },
-    engine::{inconclusive::Fallible, redis_command::KeyId},
+    engine::{
+        inconclusive::Fallible,
+        redis_command::{self, KeyId},
+    },
 };
 
 /// How often a replayed schedule must pass: usually, and if the order of statements varies.
@@ -501,7 +504,7 @@ fn pausable(run: &Run, serial: &[Run]) -> Vec<TracedStep> {
         .collect();
     let sets_shared_key = |step: &Step| {
         step.statement.commands.iter().any(|(name, key)| {
-            (is_redis_update(name) || name == "DEL")
+            (is_redis_update(name) || redis_command::is_delete(name))
                 && shared.contains(&(step.database, key.clone()))
         })
     };

@@ -99,9 +99,10 @@ pub(super) async fn measure_known<'a>(
 pub(super) async fn baseline<'a>(
     runner: &mut Runner<'_>,
     operations: OperationPair<'a>,
-    serial: Vec<Run>,
+    mut serial: Vec<Run>,
     order_varies: bool,
 ) -> Fallible<Baseline<'a>> {
+    Box::pin(learn_generated(runner, &operations, &mut serial)).await?;
     serial.iter().for_each(|run| learn_timing(runner, run));
     let mut baseline = Baseline::new(operations, &runner.ignored, serial, order_varies);
     // Two operations may cancel each other out.
@@ -112,6 +113,26 @@ pub(super) async fn baseline<'a>(
         sample(runner, &mut baseline, &plan, Pace::Usual).await?;
     }
     Ok(baseline)
+}
+
+/// Repeats the orders that are needed to tell random words from constant ones.
+async fn learn_generated(
+    runner: &mut Runner<'_>,
+    operations: &OperationPair<'_>,
+    serial: &mut Vec<Run>,
+) -> Fallible<()> {
+    for plan in Observer::new(operations, &runner.ignored, serial).orders_to_repeat(serial) {
+        serial.push(runs::initial(runner, operations, &plan).await?);
+    }
+    let forms = Observer::new(operations, &runner.ignored, serial).generated.key_forms(serial);
+    runner.calibration.key_forms.extend(&forms);
+    for run in serial {
+        // A pause is planned by the label that a step has in these runs.
+        if run.steps.iter().any(|step| step.statement.is_relabelled_by(&forms)) {
+            *run = runs::initial(runner, operations, &run.plan).await?;
+        }
+    }
+    Ok(())
 }
 
 /// Runs the serial orders that could explain a run, until one does: first those whose generated

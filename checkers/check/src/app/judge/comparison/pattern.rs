@@ -348,10 +348,20 @@ fn aligned(mut lists: Vec<Vec<&Record>>) -> Vec<Vec<&Record>> {
             let expected = values(&lists[0], name);
             lists[1..].iter().all(|list| values(list, name) == expected)
         });
+    let words = |list: &Vec<&Record>| {
+        let cells = list.iter().flat_map(|it| varying.iter().map(|name| text(&it.fields[*name])));
+        let cells = Vec::from_iter(cells);
+        BTreeSet::from_iter(cells.iter().flat_map(|it| tokens::words(it)).map(str::to_owned))
+    };
+    let sorted = lists.iter().filter(|list| list.len() > 1);
+    let constant = sorted.map(words).reduce(|one, next| &one & &next).unwrap_or_default();
+    let is_generated = |word: &str| !constant.contains(word);
     for list in &mut lists {
         list.sort_by_cached_key(|record| {
             let stable = stable.iter().map(|name| text(&record.fields[*name]));
-            let varying = varying.iter().map(|name| tokens::skeleton(&text(&record.fields[*name])));
+            let varying = varying
+                .iter()
+                .map(|name| tokens::skeleton(&text(&record.fields[*name]), &is_generated));
             stable.chain(varying).collect::<Vec<_>>()
         });
     }

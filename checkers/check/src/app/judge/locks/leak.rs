@@ -59,6 +59,7 @@ impl LockStudy {
                 key: self.keys[key].clone(),
                 ttl: serial.ttl(key),
                 acquire: Some(serial.index(acquire)),
+                is_anonymous: false,
                 results: [(LockFault::LockLeak, Ok(observe(serial, key, baseline)))].into(),
             })
         };

@@ -20,7 +20,6 @@ use crate::app::{
         redis_key,
         statement::{parsed::Label, sql_facts::Kind},
         step::Step,
-        table,
         verdict::Verdict,
     },
 };
@@ -75,6 +74,9 @@ impl Assessment<'_> {
         else {
             return Ok(None);
         };
+        if self.is_stampede(key, run, &harm) {
+            return Ok(None);
+        }
 
         // Writes that a failed holder never reached are missing work, not double work. If nothing
         // else differs, and both operations also succeed serially, nothing was done twice.
@@ -278,7 +280,7 @@ impl Assessment<'_> {
 
 fn writes_to(Step { statement, .. }: &Step, difference: &RecordDiff) -> bool {
     let name = &difference.name;
-    statement.target == Some(table::word(name))
+    statement.writes_table(name)
         || statement.call_name() == Some(name)
         || statement
             .keys

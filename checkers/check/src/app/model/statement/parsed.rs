@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     app::model::{
+        key_forms::KeyForms,
         redis_key,
         statement::{
             catalog::Catalog,
@@ -18,6 +19,7 @@ use crate::{
             },
             sql_tokenizer::{Clauses, Sql, Word, map_quoted},
         },
+        table,
     },
     engine::{
         redis_command::{self, Command},
@@ -347,11 +349,22 @@ impl Statement {
         Self { former_label, ..self.labelled(label) }
     }
 
-    /// This statement with a label that is the same whichever of these its key is named after.
-    pub(crate) fn after_draws<'a>(self, members: impl Iterator<Item = &'a str>) -> Self {
+    /// This statement with a label that is the same whichever random word its key is named after:
+    /// one of these members, or one of the application's.
+    pub(crate) fn after_draws<'a>(
+        self,
+        members: impl Iterator<Item = &'a str>,
+        forms: &KeyForms,
+    ) -> Self {
         let Some(Source::Redis(command)) = &self.source else { return self };
-        let label = hash(&redis_label(command, &Vec::from_iter(members)));
+        let label = hash(&redis_label(command, &Vec::from_iter(members), forms));
         if label == self.label { self } else { self.labelled(label) }
+    }
+
+    /// Whether these forms would give its key another label than it has.
+    pub(crate) fn is_relabelled_by(&self, forms: &KeyForms) -> bool {
+        let Some(Source::Redis(command)) = &self.source else { return false };
+        hash(&redis_label(command, &[], forms)) != self.label
     }
 
     fn labelled(self, label: Label) -> Self {
@@ -363,7 +376,7 @@ impl Statement {
         let mut statement = Self::plain(
             Source::Redis(command.clone()),
             Kind::Redis,
-            &redis_label(command, &[]),
+            &redis_label(command, &[], &KeyForms::default()),
             format!("redis: {}", command.text),
         );
         for (name, key) in &command.keys {
@@ -399,6 +412,16 @@ impl Statement {
             text,
             ..Self::default()
         }
+    }
+
+    /// Whether it changes the table that reports call `name`.
+    pub(crate) fn writes_table(&self, name: &str) -> bool {
+        self.target.as_ref().is_some_and(|word| table::is_called(name, word))
+    }
+
+    /// Whether it names the table that reports call `name`.
+    pub(crate) fn uses_table(&self, name: &str) -> bool {
+        self.tables.iter().any(|word| table::is_called(name, word))
     }
 
     pub(crate) fn is_insert(&self) -> bool {
@@ -477,7 +500,7 @@ impl Statement {
 
     /// Whether it deletes a Redis key, or is a script that may.
     pub(crate) fn may_delete_key(&self) -> bool {
-        self.is_script() || self.commands.iter().any(|(name, _)| name == "DEL" || name == "UNLINK")
+        self.is_script() || self.commands.iter().any(|(name, _)| redis_command::is_delete(name))
     }
 
     /// Whether it is `BEGIN` or `START TRANSACTION`.
@@ -505,9 +528,10 @@ impl Statement {
 }
 
 /// A command with the words of its key that are the same in every run.
-fn redis_label(command: &Command, random_members: &[&str]) -> String {
+fn redis_label(command: &Command, random_members: &[&str], forms: &KeyForms) -> String {
     let key = command.arguments.get(if redis_command::is_script(&command.name) { 2 } else { 0 });
-    let key = redis_key::without_members(key.map_or(&[][..], Vec::as_slice), random_members);
+    let key = forms.with_id(key.map_or(&[][..], Vec::as_slice));
+    let key = redis_key::without_members(&key, random_members);
     let key = String::from_utf8_lossy(&key);
     let key = key.split(|it: char| !it.is_alphanumeric());
     let key: Vec<&str> = key.filter(|word| !word.contains(char::is_numeric)).collect();
@@ -519,13 +543,14 @@ pub(crate) fn is_redis_read(name: &str) -> bool {
 }
 
 /// Whether a Redis command decides what its key holds. Those that add to a key, take a job from it,
-/// or only change its lifetime do not, and what a script does is unknown.
+/// delete it or only change its lifetime do not, and what a script does is unknown.
 pub(crate) fn is_redis_update(name: &str) -> bool {
     !(is_redis_read(name)
         || MESSAGE_COMMANDS.contains(&name)
         || redis_command::is_script(name)
         || name.starts_with('X')
-        || ["DEL", "LTRIM", "PERSIST", "UNLINK"].contains(&name)
+        || redis_command::is_delete(name)
+        || ["LTRIM", "PERSIST"].contains(&name)
         || ["EXPIRE", "POP", "LMOVE", "SUBSCRIBE"].iter().any(|part| name.contains(part)))
 }
 

@@ -50,7 +50,7 @@ pub(in crate::app::report) struct CheckContent {
     pub others: Vec<CheckContent>,
     /// Whether a fault is a finding too.
     #[serde(skip)]
-    pub is_required: bool,
+    pub is_finding: bool,
     /// Its steps.
     #[serde(skip)]
     pub finding: Option<FindingContent>,

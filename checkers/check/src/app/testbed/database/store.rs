@@ -14,7 +14,7 @@ use crate::{
         model::{
             login::Login,
             statement::{catalog::Catalog, dialect::Dialect},
-            table::{self, Change, Column, Row, Table},
+            table::{Change, Column, Row, Table},
         },
         testbed::database::{
             connection::ROWS_MAX,
@@ -92,7 +92,7 @@ impl Store {
     /// Reads the schema, and adds it to `catalog`.
     pub(crate) async fn describe(&mut self, catalog: &mut Catalog) -> Fallible<()> {
         self.tables = self.list_tables().await?;
-        catalog.tables.extend(self.tables.iter().map(|it| table::word(&it.name)));
+        catalog.tables.extend(self.tables.iter().map(|it| it.word()));
         let sql = self.database.scoped(self.database.queries().catalog);
         for [property, name, other] in self.database.connection().texts(&sql).await? {
             catalog.add(&property, &name, &other);
@@ -311,7 +311,7 @@ impl Store {
     async fn purge(&mut self, undone: &[LogEntry]) {
         let tables: BTreeSet<&Arc<Table>> = undone.iter().map(|it| &it.change.table).collect();
         for table in tables {
-            if self.gap_locked.contains(&table::word(&table.name))
+            if self.gap_locked.contains(&table.word())
                 && let Some(sql) = self.database.purge(table)
             {
                 // If an open transaction prevents it, the server purges them by itself later.
@@ -416,7 +416,7 @@ impl Store {
 
     /// The statements that create a unique index and drop it, if this database has the columns.
     pub(crate) fn unique_index(&self, table: &str, columns: &[String]) -> Option<[String; 2]> {
-        let table = self.tables.iter().find(|it| table::word(&it.name) == table)?;
+        let table = self.tables.iter().find(|it| it.word() == table)?;
         let named =
             |name: &String| table.columns.iter().find(|it| it.name.eq_ignore_ascii_case(name));
         let columns: Option<Vec<&str>> = columns.iter().map(|it| Some(&*named(it)?.name)).collect();
