@@ -10,7 +10,7 @@ use axum::{
 };
 use serde::Serialize;
 use strum::VariantArray;
-use utoipa::{IntoResponses, ToSchema};
+use utoipa::{IntoResponses, ToSchema, openapi};
 
 use crate::{
     middleware::security::require_admin,
@@ -31,8 +31,8 @@ use crate::{
 use locklab_shop::{
     audit::{Audit, Verdict},
     product::Product,
-    shop::reset::ResetError,
-    stock::{AuditInput, ledger::Tally},
+    shop::reset::{RemainingHolder, ResetError},
+    stock::{AuditInput, ledger::Tally, redis::ForeignKey},
     strategy::server::Store,
 };
 
@@ -51,12 +51,22 @@ pub struct ResetReply {
     product_id: String,
     /// The new stock.
     stock: u64,
+    /// The product's locks that another program or deployment holds. A reset leaves them alone, so
+    /// purchases under those locks wait until they are released or expire.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    still_held: Vec<RemainingHolder>,
 }
 
 impl IntoResponses for ResetReply {
     fn responses() -> Responses {
         let statuses = [(200, "The product was reset")];
-        describe_responses::<Self>(&statuses, &[400, 401, 408, 413, 415, 500, 503])
+        let mut responses =
+            describe_responses::<Self>(&statuses, &[400, 401, 408, 413, 415, 500, 503]);
+        let foreign_key =
+            "Redis has a key of this product that is not Locklab's. Nothing was changed";
+        // `describe_problems` adds the body.
+        responses.insert("409".to_owned(), openapi::Response::new(foreign_key).into());
+        responses
     }
 }
 
@@ -92,7 +102,11 @@ pub async fn reset(
         async move { shop.reset_product(strategy, &permit, &reset_product, stock, keep).await };
     let reset = app.purchases.spawn(reset).await;
     let reset = reset.map_err(|error| Problem::internal(format!("reset failed: {error}")))?;
-    reset.map_err(|error| match error {
+    let still_held = reset.map_err(|error| match error {
+        ResetError::Store(error) if let Some(key) = ForeignKey::of(&error) => Problem::foreign_key(
+            format!("{key}. Use another product name, or restart Locklab with --redis-prefix"),
+        )
+        .permanent(),
         ResetError::Store(error) => {
             let stores = Store::VARIANTS.iter().filter(|store| app.shop.stock(**store).is_ok());
             let is_single_store = strategy.is_some() || stores.count() == 1;
@@ -101,7 +115,7 @@ pub async fn reset(
         }
         ResetError::Lock(error) => Problem::from(error).advise(LOCK_NOT_RELEASED_HINT),
     })?;
-    Ok(Json(ResetReply { status: "ok", product_id: product.to_string(), stock }))
+    Ok(Json(ResetReply { status: "ok", product_id: product.to_string(), stock, still_held }))
 }
 
 /// Resets a product. This route accepts GET so that you can paste its URL into a browser.

@@ -146,7 +146,8 @@ impl Harness {
         let shop = self.lab.shop();
         let keep = Duration::from_secs(86_400);
         let permit = shop.reset_turn(product).await;
-        Ok(shop.reset_product(Some(lock), &permit, product, units, Some(keep)).await?)
+        shop.reset_product(Some(lock), &permit, product, units, Some(keep)).await?;
+        Ok(())
     }
 
     /// Waits for `future`. `None` if the user stops the scenario before.

@@ -5,6 +5,7 @@ use locklab_locks::clients::{
     etcd::InvalidEndpoint, redis::InvalidUrl, redlock::InvalidNodes, sql, tls::InvalidFiles,
     zookeeper::InvalidHosts,
 };
+use locklab_shop::stock::redis::ForeignKey;
 
 const REDIS: &str = "redis://host:6379. For TLS, Sentinel, Cluster and Unix sockets, see \
                      docs/servers.md";
@@ -51,6 +52,11 @@ pub enum LabError {
          one of redis, sentinel and cluster"
     )]
     Embed,
+    #[error(
+        "cannot put the product \"default\" on sale: {0}. To share this Redis, set --redis-prefix \
+         (LOCKLAB_REDIS_PREFIX), as in --redis-prefix locklab:"
+    )]
+    ForeignKey(ForeignKey),
     #[error(transparent)]
     Embedded(#[from] EmbeddedError),
 }

@@ -44,7 +44,7 @@ use locklab_shop::{
     metrics::exporter::Exporter,
     product::Product,
     shop::Shop,
-    stock::stores::Stocks,
+    stock::{redis::ForeignKey, stores::Stocks},
     strategy::{
         StrategyId,
         server::{Backend, Store},
@@ -93,8 +93,8 @@ impl Lab {
     /// for them.
     ///
     /// # Errors
-    /// The configuration is not valid, or the embedded Redis did not start. A configured Redis that
-    /// does not respond is no error, because it may come up later.
+    /// The configuration is not valid, the embedded Redis did not start, or a key of the default
+    /// product is not Locklab's. A configured Redis that does not respond is no error, because it may come up later.
     pub fn open<'a>(config: &'a Config) -> LocalBoxFuture<'a, Result<Self, LabError>> {
         Self::start(config, None)
     }
@@ -137,7 +137,7 @@ impl Lab {
             if let Some((strategy, lock)) = own_lock {
                 let metrics = Arc::new(LeaseMetrics::new(exporter.registry(), strategy.row().name));
                 let manager = LockManager::new(lock(&backends), releases, metrics);
-                shop = shop.under(strategy, Arc::new(manager));
+                shop = shop.under(strategy, manager);
             }
             let shop = Arc::new(shop);
             let mut background = vec![spawn(metrics_upkeep_loop(Arc::clone(&exporter)))];
@@ -156,7 +156,7 @@ impl Lab {
             }
             let mut prepared = Vec::new();
             for store in Store::VARIANTS {
-                if backends.is_up(*store) && prepare(&shop, *store, config.stock, false).await {
+                if backends.is_up(*store) && prepare(&shop, *store, config.stock, false).await? {
                     prepared.push(*store);
                 }
             }
@@ -288,17 +288,20 @@ fn release_timeout(config: &Config) -> Duration {
 
 /// Puts the default product on sale in a store, which may have sold it before. False: the store did
 /// not respond, so the caller must retry.
-async fn prepare(shop: &Shop, store: Store, stock: u64, has_sold: bool) -> bool {
+async fn prepare(shop: &Shop, store: Store, stock: u64, has_sold: bool) -> Result<bool, LabError> {
     let product = Product::default();
-    let Ok(products) = shop.stock(store) else { return true };
+    let Ok(products) = shop.stock(store) else { return Ok(true) };
     let opened = match (stock, has_sold) {
-        (0, _) => return true,
+        (0, _) => return Ok(true),
         (_, true) => products.open_again(&product, stock).await,
         (_, false) => products.open(&product, stock).await,
     };
-    let Err(error) = opened else { return true };
+    let Err(error) = opened else { return Ok(true) };
+    if let Some(key) = ForeignKey::of(&error) {
+        return Err(LabError::ForeignKey(key.clone()));
+    }
     tracing::warn!(%error, %product, "could not put the product on sale");
-    !error.is_transient()
+    Ok(!error.is_transient())
 }
 
 /// Prepares a store whenever it comes back: it may have lost its data, or be another server. Also
@@ -322,7 +325,10 @@ async fn prepare_loop(
             }
         }
         backends.until(store, true).await;
-        is_prepared = prepare(&shop, store, stock, has_sold).await;
+        is_prepared = prepare(&shop, store, stock, has_sold).await.unwrap_or_else(|error| {
+            tracing::error!("{error}");
+            true
+        });
         has_sold |= is_prepared;
         if is_prepared {
             backoff = RETRY_BACKOFF;

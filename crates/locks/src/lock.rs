@@ -216,7 +216,7 @@ pub type IsClosed<'a> = dyn Fn() -> BoxFuture<'a, Result<bool, BackendError>> + 
 #[derive(Clone, Copy)]
 #[non_exhaustive]
 pub struct Eviction<'a> {
-    /// The resource that is being reset. A holder with another tag is left alone.
+    /// The resource that is being reset. A holder without this tag is left alone.
     pub tag: Tag,
     /// Checked before a holder is ended together with the other locks of its [`Group`].
     pub is_closed: &'a IsClosed<'a>,
@@ -367,8 +367,8 @@ pub trait Lock: Waitable {
     #[doc(alias = "force_unlock")]
     async fn clear(&self, name: &Name) -> Result<(), BackendError>;
 
-    /// Frees the lock of a name for a reset, unless its holder protects another resource. The
-    /// default, [`Self::clear`], suits a lock that no other resource can share.
+    /// Frees the lock of a name for a reset, if its holder has the eviction's tag. The default,
+    /// [`Self::clear`], suits a lock that no other program or resource can share.
     ///
     /// # Errors
     /// Those of [`Self::clear`].

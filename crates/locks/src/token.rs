@@ -1,6 +1,6 @@
 //! Owner tokens: the random id of one acquire attempt, optionally tagged with its resource.
 
-use std::{array, fmt, str};
+use std::{array, fmt, io::Write, str};
 
 use rand::{SeedableRng, rngs::SmallRng};
 use serde::{Deserialize, Serialize};
@@ -8,14 +8,15 @@ use serde::{Deserialize, Serialize};
 use crate::{name::Name, random::RandomSource};
 
 /// The prefix of every tag, which distinguishes it from the end of an untagged token.
-pub(crate) const TAG_MAGIC: &str = "10cb";
+const TAG_MAGIC: &str = "10cb";
 /// The number of digits in a tag.
-pub(crate) const TAG_LEN: usize = 12;
+const TAG_LEN: usize = 12;
 
 /// Identifies the resource that a claim protects: an exact name within a scope, such as a shop.
 ///
-/// Different resources may share one lock, because two shops use one lock service, or because the
-/// service ignores case. The tag lets a reset tell their holders apart. Other versions read tags,
+/// Other programs may take the same lock. So may other resources, because two shops use one lock
+/// service, or because the service ignores case. The tag lets a reset tell its own holders from
+/// those. Other versions read tags,
 /// so the format must not change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Tag(u32);
@@ -29,7 +30,7 @@ impl Tag {
         )
     }
 
-    /// The tag at the end of a token. `None` for the token of an older version or another program.
+    /// The tag at the end of a token. `None` for an untagged token, such as another program's.
     #[cfg_attr(
         not(any(feature = "etcd", feature = "zookeeper", feature = "sql")),
         allow(dead_code, reason = "Redis compares tags in a script")
@@ -95,7 +96,7 @@ impl OwnerToken {
     /// This token with a tag as its last digits, if there is one.
     pub(crate) fn tagged(mut self, tag: Option<Tag>) -> Self {
         if let Some(tag) = tag {
-            self.0[32 - TAG_LEN..].copy_from_slice(tag.to_string().as_bytes());
+            write!(&mut self.0[32 - TAG_LEN..], "{tag}").ok();
         }
         self
     }

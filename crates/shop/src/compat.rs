@@ -223,7 +223,7 @@ impl Shop {
         strategy: Option<StrategyId>,
         keep: Option<Duration>,
     ) -> Result<(), ResetError> {
-        self.reset_product(strategy.map(Into::into), turn, product, units, keep).await
+        self.reset_product(strategy.map(Into::into), turn, product, units, keep).await.map(drop)
     }
 
     pub async fn reset_in_turn(

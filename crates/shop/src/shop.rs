@@ -14,7 +14,7 @@ mod fifo;
 mod idempotency;
 pub mod leader;
 pub mod lock_holders;
-mod lock_scope;
+pub(crate) mod lock_scope;
 mod locked_purchase;
 pub mod metrics;
 mod mistakes;

@@ -124,7 +124,7 @@ impl Process {
                 FaultyLock { lock, blunder: bug, condition: Arc::clone(&condition), network };
             let metrics = Arc::new(LeaseMetrics::new(&**registry, setting.strategy.row().name));
             let manager = LockManager::new(Arc::new(lock), releases, metrics);
-            shop = shop.under(setting.strategy, Arc::new(manager));
+            shop = shop.under(setting.strategy, manager);
             tokio::spawn(pause_process(Arc::clone(&faults), Arc::clone(&condition)));
         }
         Ok(Self { shop: Arc::new(shop), faults, condition })

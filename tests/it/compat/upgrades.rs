@@ -106,7 +106,7 @@ async fn a_ticket_of_an_earlier_version_is_served() {
     let ticket = json!({ "key": key, "quantity": 1, "run_id": null, "delay_us": 0, "faults": [] });
     let (seconds, _): (i64, i64) = redis.send(&["TIME"]).await;
     let entry = format!("{} {ticket}", (seconds + 600) * 1_000);
-    redis.send::<()>(&["RPUSH", "queue:p", &entry]).await;
+    redis.send::<()>(&["RPUSH", "locklab:queue:p", &entry]).await;
     server.post("/purchase?product=p&lock=queue&wait=60s").await.assert_outcome("sold");
     let stored: String = redis.send(&["GET", &format!("answer:{generation}:{id}")]).await;
     assert!(stored.contains("\"sold\""), "{stored}");

@@ -279,7 +279,8 @@ async fn queue_polls_without_pubsub_permission() {
     // No consumer is elected before both purchases are in the queue.
     let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
     let elect = async {
-        until("both wait", async || redis.send::<i64>(&["LLEN", "queue:p"]).await == 2).await;
+        until("both wait", async || redis.send::<i64>(&["LLEN", "locklab:queue:p"]).await == 2)
+            .await;
         permit(&redis, &["-hset"]).await;
         redis.release("p").await;
     };

@@ -172,11 +172,12 @@ async fn a_reset_is_whole(server: &Server, nodes: &Nodes) {
 async fn a_ticket_follows_an_expired_one(server: &Server, nodes: &Nodes) {
     server.reset_for("queue", "b", 1).await;
     let (_, host) = nodes.locate("b").await;
-    let _: u64 = nodes.send(&host, &["RPUSH", "queue:{b}", "1 expired"]).await;
+    let _: u64 = nodes.send(&host, &["RPUSH", "locklab:queue:{b}", "1 expired"]).await;
     let moving = nodes.begin_migration("b").await;
     let moved = async {
         until("the next one is there", async || {
-            let tickets: Vec<String> = nodes.send(&host, &["LRANGE", "queue:{b}", "0", "-1"]).await;
+            let tickets: Vec<String> =
+                nodes.send(&host, &["LRANGE", "locklab:queue:{b}", "0", "-1"]).await;
             tickets.len() == 1 && tickets[0] != "1 expired"
         })
         .await;
@@ -197,7 +198,8 @@ async fn the_last_ticket_is_answered(server: &Server, nodes: &Nodes) {
     let moving = nodes.begin_migration("c").await;
     purchase.resume().await.assert_outcome("sold_out");
     // The old node sends a client that asks for a key that it does not have to the new one.
-    let is_gone = async || nodes.try_send::<u64>(&host, &["LLEN", "queue:{c}"]).await.is_err();
+    let is_gone =
+        async || nodes.try_send::<u64>(&host, &["LLEN", "locklab:queue:{c}"]).await.is_err();
     until("the ticket is removed", is_gone).await;
     let stats: String = nodes.send(&host, &["INFO", "commandstats"]).await;
     let lindex_stats = stats.lines().find(|line| line.starts_with("cmdstat_lindex:")).unwrap();

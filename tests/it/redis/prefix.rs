@@ -44,8 +44,10 @@ async fn nothing_is_outside_of_the_prefix() {
         redis.call('ZADD', 'shop:histories', 0, 'shop:history:' .. i)
         redis.call('RPUSH', 'shop:history:' .. i, 'old') end";
     let () = backends.redis.send(&["EVAL", full, "0"]).await;
-    let () =
-        backends.redis.send(&["RPUSH", "shop:queue:queue", "0 a ticket whose time is over"]).await;
+    let () = backends
+        .redis
+        .send(&["RPUSH", "shop:locklab:queue:queue", "0 a ticket whose time is over"])
+        .await;
     let mut monitors = join_all(servers.iter().map(|redis| Monitor::start(redis))).await;
 
     // So short a history that its oldest records go.

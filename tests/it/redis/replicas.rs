@@ -133,7 +133,7 @@ async fn stale_consumer_write_reverts_no_sale() {
     let first = tokio::spawn(first.header("idempotency-key", "one").send());
     proxy.held().await;
     let disconnect = async {
-        let waiting = async || primary.send::<i64>(&["LLEN", "queue:p"]).await;
+        let waiting = async || primary.send::<i64>(&["LLEN", "locklab:queue:p"]).await;
         until("the next one waits", async || waiting().await == 2).await;
         first.abort();
     };

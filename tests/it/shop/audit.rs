@@ -262,7 +262,7 @@ async fn histories_are_bounded_in_number() {
         use_all().await;
         server.post("/purchase?product=p100&lock=atomic").await.assert_outcome("sold");
     }
-    let () = redis.send(&["ZADD", "histories", "0", "history:p7"]).await;
+    let () = redis.send(&["ZADD", "locklab:histories", "0", "history:p7"]).await;
     assert_eq!(buy(101).await, 3);
     let histories: Vec<String> = redis.send(&["KEYS", "history:*"]).await;
     assert_eq!((histories.len(), histories.contains(&"history:p7".to_owned())), (100, false));

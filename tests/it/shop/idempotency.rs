@@ -250,11 +250,11 @@ async fn failed_begin_frees_the_idempotency_key() {
     let (redis, server) = Redis::with_server(&[]).await;
     server.reset("p", 5).await;
     // It is no list, so the script fails after its first write.
-    let () = redis.send(&["SET", "answers:p", "x"]).await;
+    let () = redis.send(&["SET", "locklab:answers:p", "x"]).await;
     let query = "product=p&lock=safe&ttl=600s";
     let first = buy(&server, query, "k").await;
     assert_ne!(first.status, StatusCode::OK, "{}", first.text);
-    let () = redis.send(&["DEL", "answers:p"]).await;
+    let () = redis.send(&["DEL", "locklab:answers:p"]).await;
     buy(&server, query, "k").await.assert_outcome("sold");
 }
 

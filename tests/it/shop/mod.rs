@@ -4,6 +4,7 @@ mod allocation_budget;
 mod audit;
 mod audit_across_machines;
 mod carts;
+mod foreign_data;
 #[cfg(feature = "slow-tests")]
 mod handoff_round_trips;
 mod idempotency;

@@ -123,7 +123,8 @@ async fn queue_length_limit_is_exact() {
     let buy = "/purchase?product=p&lock=queue&ttl=60s&wait=60s";
     let _served = server.hold(buy, "work").await;
     server.begin(buy);
-    until("both are queued", async || redis.send::<i64>(&["LLEN", "queue:p"]).await == 2).await;
+    until("both are queued", async || redis.send::<i64>(&["LLEN", "locklab:queue:p"]).await == 2)
+        .await;
     let reply = server.post(buy).await.with_status(429);
     assert!(reply.text.contains("(2 ahead)"), "{}", reply.text);
 }
@@ -137,7 +138,10 @@ async fn ticket_that_would_time_out_is_rejected() {
     let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
     let buy = "/purchase?product=p&lock=queue&delay=1s";
     let second = async {
-        until("the first waits", async || redis.send::<i64>(&["LLEN", "queue:p"]).await == 1).await;
+        until("the first waits", async || {
+            redis.send::<i64>(&["LLEN", "locklab:queue:p"]).await == 1
+        })
+        .await;
         let rejected = server.post(&format!("{buy}&wait=500ms")).await.with_status(429);
         assert!(rejected.text.contains("in the queue as 1 × `delay`"), "{}", rejected.text);
         // The estimate uses the purchase's own delay: a quick one is admitted, and times out.
@@ -262,12 +266,12 @@ async fn cancelled_ticket_is_not_sold() {
     // No consumer can be elected, so no client is served.
     let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
     server.post("/purchase?product=p&lock=queue&wait=200ms").await.assert_outcome("busy");
-    let waiting = async || redis.send::<i64>(&["LLEN", "queue:p"]).await;
+    let waiting = async || redis.send::<i64>(&["LLEN", "locklab:queue:p"]).await;
     assert_eq!(waiting().await, 0, "a client that gives up takes no client's place");
     let others = async {
         until("it waits", async || waiting().await == 1).await;
         server.post("/purchase?product=p&lock=queue&wait=200ms").await;
-        let pttl: i64 = redis.send(&["PTTL", "queue:p"]).await;
+        let pttl: i64 = redis.send(&["PTTL", "locklab:queue:p"]).await;
         assert!(pttl > 30_000, "{pttl} ms: the queue lasts for those who wait longer");
     };
     server.disconnect_after("/purchase?product=p&lock=queue&wait=60s", others).await;
@@ -338,11 +342,12 @@ async fn server_resigns_on_shutdown() {
 async fn malformed_entry_does_not_block_the_queue() {
     let (redis, server) = Redis::with_server(&[]).await;
     server.reset("p", 5).await;
-    let add = "return redis.call('RPUSH', 'queue:p', \
+    let add = "return redis.call('RPUSH', 'locklab:queue:p', \
                '\\255', '99999999999999999999999 \\255', 'no ticket')";
     assert_eq!(redis.send::<i64>(&["EVAL", add, "0"]).await, 3);
     server.post("/purchase?product=p&lock=queue&wait=60s").await.assert_outcome("sold");
-    until("nothing is left", async || redis.send::<i64>(&["LLEN", "queue:p"]).await == 0).await;
+    until("nothing is left", async || redis.send::<i64>(&["LLEN", "locklab:queue:p"]).await == 0)
+        .await;
 }
 
 /// A queue that has lost its tickets is looked at again, but not in a frenzy.
@@ -351,7 +356,7 @@ async fn empty_queue_is_not_busy_polled() {
     let shops = SimulatedShops::with_stock(Queue, 5).await;
     shops.occupy(&[REDIS], "p", 60_000);
     let lose = after(100, async || {
-        shops.send(&[REDIS], &["DEL", "queue:p", "lock:p"]);
+        shops.send(&[REDIS], &["DEL", "locklab:queue:p", "lock:p"]);
         shops.send(&[REDIS], &["PUBLISH", "released:p", ""]);
     });
     tokio::join!(shops.buy(waiting(&shops, 6_000, 60_000, 1), Outcome::Busy), lose);

@@ -138,8 +138,8 @@ async fn a_key_from_before_a_reset_sells_nothing() {
     let query = "product=p&lock=safe&retry=fixed&base=1s&wait=60s";
     let reset = async {
         until("it waits", async || server.attempts("safe").await >= 1.0).await;
-        // This takes the lock away from the stranger, too.
         server.reset("p", 3).await;
+        redis.release("p").await;
     };
     let (first, ()) = tokio::join!(buy(&server, query, "k"), reset);
     assert_eq!(first.outcome(), "conflict", "{}", first.text);
@@ -219,13 +219,14 @@ async fn a_reset_empties_the_queue() {
     const BUYERS: usize = 30;
     let (redis, server) = Redis::with_server(&[]).await;
     server.reset("p", 99).await;
-    // No ticket is served until the reset frees this lock.
+    // No ticket is served while this lock is held.
     let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
     let early = server.race(BUYERS, "product=p&lock=queue&delay=1s&wait=60s");
     let late = async {
-        let are_queued = async || redis.send::<usize>(&["LLEN", "queue:p"]).await == BUYERS;
+        let are_queued = async || redis.send::<usize>(&["LLEN", "locklab:queue:p"]).await == BUYERS;
         until("they wait", are_queued).await;
         server.reset("p", 9).await;
+        redis.release("p").await;
         server.post("/purchase?product=p&lock=queue&wait=20s").await
     };
     let (early, late) = tokio::join!(early, late);

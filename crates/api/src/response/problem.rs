@@ -133,6 +133,7 @@ impl Problem {
         body_too_large, PAYLOAD_TOO_LARGE, "body-too-large", "The body is too large";
         media_type, UNSUPPORTED_MEDIA_TYPE, "unsupported-media-type", "The body is not JSON";
         race_under_way, CONFLICT, "race-under-way", "Another race is running";
+        foreign_key, CONFLICT, "foreign-key", "The product's key is not Locklab's";
         key_in_use, CONFLICT, "idempotency-key-in-use", "The purchase is still in progress";
         key_reused, UNPROCESSABLE_ENTITY, "idempotency-key-reused",
             "The Idempotency-Key was used for another purchase";

@@ -8,9 +8,8 @@
 //!   wait for each other. With `retry=notify` or `fifo`, buyers wait in MySQL's own queue, each on
 //!   a connection. Once waiters use half of the pool, further ones queue in their process. All
 //!   locks of a cart share one connection.
-//! - Resets: the statement that takes the lock also takes two locks that tag the holder with its
-//!   database and exact product. A reset spares holders with another tag. It ends an untagged one
-//!   only on MariaDB, because on MySQL that holder may protect a product in another case.
+//! - Resets: the statement that takes the lock also takes a second one, which tags the holder with
+//!   its database and exact product. A reset ends only holders with its own tag.
 //! - When the holder's machine vanishes, or its process pauses: the server closes the connection
 //!   after 20 s of silence, or after a longer ttl (`wait_timeout`). A live holder pings every 4 s.
 //! - Guarantees: mutual exclusion while the connection lives, for up to 20 TTLs. The lease is then
@@ -102,17 +101,16 @@ fn guard_name(name: &str) -> String {
     format!("locklab reset {}", digest(name, 32))
 }
 
-/// Expressions for the names of the two locks that tag `session` as the holder of a lock. The first
-/// says that it has a tag. The second says which, and includes the database, since the locks of all
-/// databases share one namespace. Each takes one of the [`tag_values`].
-fn tag_names(session: &str) -> [String; 2] {
-    ["?", "LEFT(SHA2(CONCAT_WS(' ', DATABASE(), ?), 256), 24)"]
-        .map(|it| format!("CONCAT('locklab tag ', {session}, ' ', {it})"))
+/// An expression for the name of the lock that tags `session` as the holder of a lock. It includes
+/// the database, since the locks of all databases share one namespace, and takes [`tag_value`].
+fn tag_name(session: &str) -> String {
+    format!(
+        "CONCAT('locklab tag ', {session}, ' ', LEFT(SHA2(CONCAT_WS(' ', DATABASE(), ?), 256), 24))"
+    )
 }
 
-fn tag_values(name: &str, tag: Tag) -> [String; 2] {
-    let lock = digest(name, 24);
-    [lock.clone(), format!("{lock} {tag}")]
+fn tag_value(name: &str, tag: Tag) -> String {
+    format!("{} {tag}", digest(name, 24))
 }
 
 /// Runs a SELECT whose first column calls `GET_LOCK(?, …)`, and returns that column. If the lock is
@@ -124,13 +122,12 @@ async fn get_lock(
     name: &str,
     tag: Option<Tag>,
 ) -> Result<Option<i64>, BackendError> {
-    let tags = tag.map(|tag| tag_values(name, tag));
+    let tag = tag.map(|tag| tag_value(name, tag));
     let mut values = vec![name];
-    if let Some([any_value, own_value]) = &tags {
-        let [any, own] = tag_names("CONNECTION_ID()");
-        let tagged = format!("GET_LOCK({own}, 0) + GET_LOCK({any}, 0)");
-        sql += &format!(", IF(IS_USED_LOCK(?) <=> CONNECTION_ID(), {tagged}, 0)");
-        values.extend([name, own_value, any_value]);
+    if let Some(tag) = &tag {
+        let tag_name = tag_name("CONNECTION_ID()");
+        sql += &format!(", IF(IS_USED_LOCK(?) <=> CONNECTION_ID(), GET_LOCK({tag_name}, 0), 0)");
+        values.extend([name, tag]);
     }
     let values: Vec<Value<'_>> = values.into_iter().map(Value::from).collect();
     // A wait has its timeout in its text, so preparing it would only fill the statement cache.
@@ -283,9 +280,8 @@ impl SessionLockSql for MySqlNamedLock {
         let mut sql = format!("{}, CAST(IS_FREE_LOCK(?) AS SIGNED)", Self::RELEASE);
         let mut names = vec![name.clone(), guard_name(name)];
         if let Some(tag) = tag {
-            let [any, own] = tag_names("CONNECTION_ID()");
-            sql += &format!(", RELEASE_LOCK({any}), RELEASE_LOCK({own})");
-            names.extend(tag_values(name, tag));
+            sql += &format!(", RELEASE_LOCK({})", tag_name("CONNECTION_ID()"));
+            names.push(tag_value(name, tag));
         }
         let values: Vec<Value<'_>> = names.iter().map(|name| name.as_str().into()).collect();
         let rows: Vec<(Option<i64>, Option<i64>)> =
@@ -303,24 +299,17 @@ impl SessionLockSql for MySqlNamedLock {
         Ok(rows == [(Some(1),)])
     }
 
-    /// The holder, if it has this tag. One without a tag qualifies only if it uses no other
-    /// database, and if lock names are case-sensitive, which the guard in upper case reveals.
     async fn evictable(
         session: &mut Session,
         name: &String,
         tag: Tag,
     ) -> Result<Vec<i64>, BackendError> {
         let Some(id) = Self::holders(session, name).await?.pop() else { return Ok(Vec::new()) };
-        let [any, own] = tag_names(&id.to_string());
-        let sql = format!(
-            "SELECT CAST({id} AS SIGNED) FROM DUAL WHERE NOT IS_FREE_LOCK({own}) \
-             OR IS_FREE_LOCK({any}) AND IS_FREE_LOCK(UPPER(?)) \
-             AND EXISTS (SELECT 1 FROM information_schema.processlist WHERE id = {id} \
-                 AND (db IS NULL OR CAST(db AS BINARY) = CAST(DATABASE() AS BINARY)))"
-        );
-        let [any_value, own_value] = tag_values(name, tag);
-        let names = [own_value, any_value, guard_name(name)];
-        let values = names.each_ref().map(|name| Value::from(name.as_str()));
+        let tag_name = tag_name(&id.to_string());
+        let sql =
+            format!("SELECT CAST({id} AS SIGNED) FROM DUAL WHERE NOT IS_FREE_LOCK({tag_name})");
+        let tag = tag_value(name, tag);
+        let values = [tag.as_str().into()];
         let rows: Vec<(i64,)> =
             session.rows_of_batch(Duration::ZERO, Op::Clear, &sql, &values).await?;
         Ok(rows.into_iter().map(|(id,)| id).collect())

@@ -13,7 +13,7 @@
 //!   across servers. Once waiters use half of the pool, further ones queue in their process. All
 //!   locks of a cart share one connection.
 //! - Resets: the statement that takes the lock also takes a shared two-key advisory lock, which
-//!   tags the holder with its schema and product. A reset spares holders with another tag.
+//!   tags the holder with its schema and product. A reset ends only holders with its own tag.
 //! - Guarantees: mutual exclusion while the connection lives, for up to 20 TTLs. The lease is then
 //!   reported lost, so that no holder keeps the lock forever. Every ttl/3 and before the write, the
 //!   holder checks that its connection is alive. Without that confirmation, it does not write
@@ -249,18 +249,16 @@ impl SessionLockSql for Advisory {
         Ok(session.rows::<(bool,)>(Op::Clear, &sql, &[]).await? == [(true,)])
     }
 
-    /// The holders with this tag, and those without any.
     async fn evictable(
         session: &mut Session,
         key: &i64,
         tag: Tag,
     ) -> Result<Vec<i64>, BackendError> {
-        let is_tag = format!("objsubid = 2 AND classid = {TAGS}");
         let sql = format!(
             "SELECT CAST(pid AS BIGINT) FROM pg_locks WHERE locktype = 'advisory' AND granted \
              AND database = (SELECT oid FROM pg_database WHERE datname = current_database()) \
              GROUP BY pid HAVING bool_or(objsubid = 1 AND {KEY} = ?) \
-             AND (bool_or({is_tag} AND CAST(objid AS INT) = {TAG_KEY}) OR NOT bool_or({is_tag}))"
+             AND bool_or(objsubid = 2 AND classid = {TAGS} AND CAST(objid AS INT) = {TAG_KEY})"
         );
         let tag = tag_text(tag);
         let values = [(*key).into(), tag.as_str().into()];

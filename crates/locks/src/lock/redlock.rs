@@ -55,7 +55,7 @@ use rand::RngExt;
 use redis::Script;
 use tokio::time::{self, Duration, Instant};
 
-use self::scripts::{EVICT, EXTEND, RELEASE, TIME_LEFT, VOTE};
+use self::scripts::{EXTEND, RELEASE, TIME_LEFT, VOTE};
 use crate::{
     clients::{
         metrics::Op,
@@ -264,15 +264,8 @@ impl Lock for RedlockLock {
 
     async fn evict(&self, name: &Name, eviction: Eviction<'_>) -> Result<(), BackendError> {
         let tag = eviction.tag;
-        let evict = |node: Arc<RedisClient>| async move {
-            let name = name.as_str();
-            let mut evict = ScriptCall::of(&EVICT, 1);
-            evict
-                .arg(lock_key(&node, name))
-                .arg(released_channel(&node, name))
-                .arg(tag.to_string());
-            node.script::<()>(Op::Clear, &evict).await
-        };
+        let evict =
+            |node: Arc<RedisClient>| async move { safe::evict(&node, name.as_str(), tag).await };
         self.majority(self.nodes.ask(evict).await)?;
         Ok(())
     }

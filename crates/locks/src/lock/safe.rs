@@ -14,7 +14,7 @@
 //!   which also sends PUBLISH released:{product} (after NOSCRIPT: SCRIPT LOAD, then EVALSHA). By
 //!   waiters, with `notify` and `fifo`: SUBSCRIBE and UNSUBSCRIBE released:{product}; PTTL
 //!   lock:{product}; PING while that connection is silent. After a lease was handed over several
-//!   times: PUBSUB NUMSUB, to see whether other servers wait. By a reset: EVALSHA of DEL and
+//!   times: PUBSUB NUMSUB, to see whether other servers wait. By a reset: EVALSHA of GET, DEL and
 //!   PUBLISH. To show holders: EVALSHA of GET and PTTL. Under every lock, a purchase also asks the
 //!   store for the generation of the product, reads, and writes.
 //!
@@ -57,10 +57,11 @@ use crate::{
     },
     error::BackendError,
     lock::{
-        Attempt, Claim, Grant, Lock, ReleaseOutcome,
+        Attempt, Claim, Eviction, Grant, Lock, ReleaseOutcome,
         holders::{Expiry, Holder, Holders, Owner},
     },
     name::Name,
+    token::Tag,
     wait::Waitable,
 };
 
@@ -95,6 +96,19 @@ static COMPARE_AND_EXPIRE: LazyLock<Script> = LazyLock::new(|| {
 static CLEAR: LazyLock<Script> = LazyLock::new(|| {
     Script::new(
         r"
+        redis.call('DEL', KEYS[1])
+        redis.pcall('PUBLISH', ARGV[1], '')
+        ",
+    )
+});
+
+/// Deletes the lock if its value has the tag, and wakes a waiter. KEYS: lock. ARGV: channel, tag.
+/// A variant may store more than the token, so the tag can be anywhere in the value.
+static EVICT: LazyLock<Script> = LazyLock::new(|| {
+    Script::new(
+        r"
+        local holder = redis.pcall('GET', KEYS[1])
+        if type(holder) ~= 'string' or not string.find(holder, ARGV[2], 1, true) then return end
         redis.call('DEL', KEYS[1])
         redis.pcall('PUBLISH', ARGV[1], '')
         ",
@@ -136,6 +150,13 @@ pub(super) async fn clear(redis: &RedisClient, name: &str) -> Result<(), Backend
     let mut clear = ScriptCall::of(&CLEAR, 1);
     clear.arg(lock_key(redis, name)).arg(released_channel(redis, name));
     redis.script(Op::Clear, &clear).await
+}
+
+/// Frees the lock if its holder has this tag, and wakes a waiter.
+pub(super) async fn evict(redis: &RedisClient, name: &str, tag: Tag) -> Result<(), BackendError> {
+    let mut evict = ScriptCall::of(&EVICT, 1);
+    evict.arg(lock_key(redis, name)).arg(released_channel(redis, name)).arg(tag.to_string());
+    redis.script(Op::Clear, &evict).await
 }
 
 /// The number of processes subscribed to the lock's releases.
@@ -302,6 +323,10 @@ impl<V: KeyLockVariant> Lock for KeyLock<V> {
 
     async fn clear(&self, name: &Name) -> Result<(), BackendError> {
         clear(&self.redis, &V::called(name)).await
+    }
+
+    async fn evict(&self, name: &Name, eviction: Eviction<'_>) -> Result<(), BackendError> {
+        evict(&self.redis, &V::called(name), eviction.tag).await
     }
 
     fn holders(&self) -> Option<&dyn Holders> {

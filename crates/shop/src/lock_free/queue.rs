@@ -20,7 +20,7 @@
 //!   already. After a reset, which deletes results, it stores "conflict". If the future is dropped,
 //!   its ticket may still be served until it expires.
 //! - Commands sent: by the buyer: HGET generation; SUBSCRIBE answered:{generation}:{ticket};
-//!   EVALSHA of enqueue (TIME, LLEN, LINDEX, LPOP, PTTL, RPUSH, PEXPIRE queue:{product}); GET
+//!   EVALSHA of enqueue (TIME, LLEN, LINDEX, LPOP, PTTL, RPUSH, PEXPIRE locklab:queue:{product}); GET
 //!   answer:{generation}:{ticket}; EVALSHA of acknowledge (GET, LREM, DEL), without an idempotency
 //!   key; EVALSHA of conclude, and LREM, when it gives up; UNSUBSCRIBE. By the consumer: those of
 //!   `fenced` and `watchdog` and their waiters; EVALSHA of raise-bar and of next (LLEN, LREM,

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::Shop;
+use super::{Shop, lock_scope};
 use crate::{
     backends::{Backends, Database},
     lock_free::{
@@ -12,10 +12,7 @@ use crate::{
     product::Product,
     registry::{self, Constructor},
     stock::sql::ReadMode,
-    strategy::{
-        Family, StrategyId,
-        server::{Backend, Store},
-    },
+    strategy::{Family, StrategyId, server::Store},
     strategy_key::StrategyKey,
 };
 use locklab_locks::{
@@ -41,8 +38,8 @@ pub enum StrategyImpl {
 impl Shop {
     /// Sells under another lock than the strategy's own, such as one that you are writing.
     #[must_use]
-    pub fn under(mut self, strategy: StrategyId, manager: Arc<LockManager>) -> Self {
-        self.strategies[strategy] = StrategyImpl::Lock(manager);
+    pub fn under(mut self, strategy: StrategyId, manager: LockManager) -> Self {
+        self.strategies[strategy] = StrategyImpl::Lock(Arc::new(lock_scope::tagged(manager)));
         self
     }
 
@@ -107,7 +104,7 @@ impl Dependencies<'_> {
                 row.store.name()
             ));
         }
-        Ok(StrategyImpl::Lock(self.lock_manager(strategy, lock, self.lease_metrics(strategy))))
+        Ok(StrategyImpl::Lock(self.lock_manager(lock, self.lease_metrics(strategy))))
     }
 
     /// Builds a strategy. If its server is not configured, the result says so.
@@ -118,9 +115,7 @@ impl Dependencies<'_> {
         let shared = |lock| Prefixed::of(lock, self.backends.lock_prefix.as_ref());
         let metrics = (id.row().family == Family::Lock).then(|| self.lease_metrics(id.into()));
         let lock = |lock| match &metrics {
-            Some(metrics) => {
-                StrategyImpl::Lock(self.lock_manager(id.into(), lock, Arc::clone(metrics)))
-            }
+            Some(metrics) => StrategyImpl::Lock(self.lock_manager(lock, Arc::clone(metrics))),
             None => StrategyImpl::Absent(format!("{} is listed as lock-free", id.row().name)),
         };
         match id {
@@ -171,7 +166,7 @@ impl Dependencies<'_> {
     pub fn renewed_fenced(&self) -> Arc<LockManager> {
         let lock = constructors::fenced(Arc::clone(&self.backends.redis), true);
         let strategy = StrategyId::Fenced.into();
-        self.lock_manager(strategy, lock, self.lease_metrics(strategy))
+        self.lock_manager(lock, self.lease_metrics(strategy))
     }
 
     /// The registry for the series of a strategy. A strategy without a server here gets one that
@@ -184,19 +179,8 @@ impl Dependencies<'_> {
         Arc::new(LeaseMetrics::new(self.registry_for(strategy), strategy.row().name))
     }
 
-    fn lock_manager(
-        &self,
-        strategy: StrategyKey,
-        lock: Arc<dyn Lock>,
-        metrics: Arc<LeaseMetrics>,
-    ) -> Arc<LockManager> {
-        let manager = LockManager::new(lock, self.releases.clone(), metrics);
-        Arc::new(match strategy.row().backend {
-            // The key prefix separates the shops of one Redis. For the others, see `lock_scope`.
-            Backend::Redis | Backend::Redlock | Backend::Etcd | Backend::ZooKeeper => manager,
-            // The server adds the database or schema that holds the stock.
-            Backend::Postgres | Backend::MySql => manager.scoped(""),
-        })
+    fn lock_manager(&self, lock: Arc<dyn Lock>, metrics: Arc<LeaseMetrics>) -> Arc<LockManager> {
+        Arc::new(lock_scope::tagged(LockManager::new(lock, self.releases.clone(), metrics)))
     }
 }
 

@@ -1,7 +1,8 @@
-//! Tells the claims of different shops apart, where they share a lock service but no stock.
+//! Tags claims, so that a reset can tell them from those of other programs and other shops.
 //!
-//! An address cannot identify a shop: one Redis has several, and two may have the same. So claims
-//! are tagged with the product's lineage, a random id that is stored with its stock.
+//! Shops can share a lock service but no stock. An address cannot identify a shop: one Redis has
+//! several, and two may have the same. So claims at such a service are tagged with the product's
+//! lineage, a random id that is stored with its stock.
 
 use crate::{
     product::Product,
@@ -14,6 +15,12 @@ use locklab_locks::{
     error::BackendError,
     lease::manager::LockManager,
 };
+
+/// `manager` with the tag that needs no lineage. The key prefix separates the shops of one Redis,
+/// and an SQL server adds the database or schema that holds the stock.
+pub(crate) fn tagged(manager: LockManager) -> LockManager {
+    manager.scoped("")
+}
 
 /// Whether the lock service of a strategy is separate from its store.
 pub(super) fn needs_lineage(strategy: StrategyKey) -> bool {

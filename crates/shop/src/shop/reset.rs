@@ -1,28 +1,31 @@
-//! Product resets: restocks a product, and revokes its locks from the holders in this shop.
+//! Product resets: restocks a product, and revokes its locks from the holders in this shop. Other
+//! holders keep theirs.
 
 use std::{
     array,
+    collections::BTreeMap,
     hash::{BuildHasher, BuildHasherDefault, DefaultHasher},
     slice,
     sync::Arc,
 };
 
 use futures_util::future::BoxFuture;
+use serde::Serialize;
 use tokio::{
     sync::{Mutex, OwnedMutexGuard},
     time::Duration,
 };
+use utoipa::ToSchema;
 
 use super::{Shop, factory::StrategyImpl, lock_scope};
-use crate::{
-    product::Product,
-    strategy::{StrategyId, server::Backend},
-    strategy_key::StrategyKey,
-};
+use crate::{product::Product, strategy::StrategyId, strategy_key::StrategyKey};
 use locklab_locks::{
     error::BackendError,
     lease::manager::LockManager,
-    lock::{IsClosed, Lock, holders::Owner},
+    lock::{
+        IsClosed,
+        holders::{Holders, Owner},
+    },
 };
 
 /// What has failed of a reset.
@@ -35,6 +38,17 @@ pub enum ResetError {
     /// The stock was reset, but clearing the strategy's lock failed, so it may still be held.
     #[error(transparent)]
     Lock(BackendError),
+}
+
+/// A lock that is still held after a reset, by another program or deployment.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct RemainingHolder {
+    /// The lock service.
+    pub backend: &'static str,
+    /// The lock's name at that service.
+    pub key: String,
+    /// The start of the holder's token, or its database session.
+    pub holder: String,
 }
 
 /// Maximum attempts to reopen a product under contention.
@@ -72,7 +86,7 @@ impl Shop {
         Arc::clone(self.resets.of(product)).lock_owned().await
     }
 
-    /// Resets a product's stock to `units`, and revokes all leases on it: in the store of
+    /// Resets a product's stock to `units`, and revokes this shop's leases on it: in the store of
     /// `strategy`, or in every configured store if there is no `strategy`. Resets of one product
     /// are serialized on this instance, but not across instances. Each store resets stock and
     /// ledger atomically, so it ends with the units of one reset and no earlier sales. Between two
@@ -92,12 +106,15 @@ impl Shop {
     ) -> BoxFuture<'a, Result<(), ResetError>> {
         Box::pin(async move {
             let turn = self.reset_turn(product).await;
-            self.reset_product(strategy.map(Into::into), &turn, product, units, None).await
+            self.reset_product(strategy.map(Into::into), &turn, product, units, None)
+                .await
+                .map(drop)
         })
     }
 
     /// Like [`Self::reset`], for any strategy, and for a caller that has its turn. With `keep`,
-    /// Redis expires the product after that long without a purchase. Internal to Locklab.
+    /// Redis expires the product after that long without a purchase. Returns the holders that the
+    /// reset has left alone. Internal to Locklab.
     #[doc(hidden)]
     pub async fn reset_product(
         &self,
@@ -106,12 +123,13 @@ impl Shop {
         product: &Product,
         units: u64,
         keep: Option<Duration>,
-    ) -> Result<(), ResetError> {
+    ) -> Result<Vec<RemainingHolder>, ResetError> {
         let stores = match strategy.map(|id| id.row().store) {
             Some(store) => vec![(store, self.stock(store)?)],
             None => self.stocks.all().collect(),
         };
         let mut evict_error = None;
+        let mut still_held = Vec::new();
         for (store, stock) in stores {
             // The product is closed while its leases are cleared, so nothing is sold meanwhile. A
             // holder from before the reset has read the old generation, which the store rejects
@@ -130,7 +148,8 @@ impl Shop {
             } else {
                 String::new()
             };
-            let mut remaining = Vec::new();
+            // Several strategies share a lock, which is looked up once.
+            let mut locks = BTreeMap::new();
             for id in strategies() {
                 if let StrategyImpl::Lock(manager) = &self.strategies[id] {
                     let lock = manager.lock();
@@ -147,12 +166,9 @@ impl Shop {
                     // one lock service that is down would stop the sale under every other lock,
                     // too.
                     match cleared {
-                        // A lock in the stock's Redis is freed regardless of its holder.
-                        Ok(()) if id.backend_name() == <&str>::from(Backend::Redis) => {}
-                        Ok(()) => {
-                            let owner = holder(&**lock, product).await;
-                            remaining.extend(owner.map(|owner| (id, lock, owner)));
-                        }
+                        Ok(()) => locks.extend(lock.holders().map(|holders| {
+                            ((id.backend_name(), holders.called(product)), holders)
+                        })),
                         Err(error) if is_optional => {
                             tracing::warn!(
                                 %error,
@@ -165,6 +181,10 @@ impl Shop {
                         Err(error) => evict_error = Some(error),
                     }
                 }
+            }
+            let mut remaining = Vec::new();
+            for (lock, holders) in locks {
+                remaining.extend(holder(holders, product).await.map(|it| (lock, holders, it)));
             }
             // Records of earlier orders are sent now, so that the reset deletes them with the
             // others.
@@ -184,15 +204,18 @@ impl Shop {
                     }
                 }
             }
-            for (id, lock, owner) in remaining {
-                warn_if_still_held(id, &**lock, product, &owner).await;
+            for ((backend, key), holders, owner) in remaining {
+                // A waiter may have got the lock only to find that the product was reset.
+                if holder(holders, product).await.as_ref() == Some(&owner) {
+                    still_held.push(RemainingHolder { backend, key, holder: owner.to_string() });
+                }
             }
         }
         self.recent_products.touch(product, None);
         self.metrics.reset();
         match evict_error {
             Some(error) => Err(ResetError::Lock(error)),
-            None => Ok(()),
+            None => Ok(still_held),
         }
     }
 
@@ -216,24 +239,7 @@ impl Shop {
 }
 
 /// The holder of a lock, if there is one and the lock service reports it.
-async fn holder(lock: &dyn Lock, product: &Product) -> Option<Owner> {
-    let held = lock.holders()?.held(slice::from_ref(product)).await.ok()?;
+async fn holder(holders: &dyn Holders, product: &Product) -> Option<Owner> {
+    let held = holders.held(slice::from_ref(product)).await.ok()?;
     held.into_iter().flatten().next().map(|holder| holder.owner)
-}
-
-/// Warns if `owner`, who held the lock just after the eviction, still holds it. The second check
-/// filters out waiters that got the lock only to find that the product was reset.
-async fn warn_if_still_held(id: StrategyKey, lock: &dyn Lock, product: &Product, owner: &Owner) {
-    if holder(lock, product).await.as_ref() != Some(owner) {
-        return;
-    }
-    tracing::warn!(
-        %product,
-        lock = id.row().name,
-        key = lock.holders().map(|holders| holders.called(product)),
-        holder = %owner,
-        "the lock is still held after the reset, because its holder may belong to another \
-         deployment or product. Wait for the lease to expire. To free the lock sooner, delete \
-         its key or end its session on the lock server"
-    );
 }

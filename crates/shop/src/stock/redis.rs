@@ -7,11 +7,15 @@
 //! - `history:{product}` is a list of records, and `recorded:{product}` counts them. The count is
 //!   not in the ledger, because a client that watches the ledger would mistake a new record for a
 //!   sale.
-//! - `histories` is a sorted set of the histories, by the time at which each was last added to.
+//! - `locklab:histories` is a sorted set of the histories, by the time at which each was last added to.
 //!
-//! In a cluster, the product is in braces, so that one script can use all of its keys. `histories`
+//! Another application may use the same names as a product's keys. Only the ledger's `generation`
+//! proves that they are Locklab's, and no script changes them without it.
+//!
+//! In a cluster, the product is in braces, so that one script can use all of its keys. The sorted set
 //! may be at another node there, and has the names of the products instead.
 
+mod foreign_key;
 mod histories;
 mod idempotency;
 mod reply;
@@ -23,9 +27,10 @@ use async_trait::async_trait;
 use parking_lot::Mutex;
 use tokio::time::{Duration, Instant};
 
+pub use self::foreign_key::ForeignKey;
 pub(crate) use self::idempotency::{ServiceTimes, TimedResult};
 pub use self::idempotency::{answer_key, decode, encode, refused, ttl_ms};
-use self::reply::Reply;
+use self::{histories::HISTORIES_KEY, reply::Reply};
 use crate::{
     measure::clock,
     product::{Item, Product},
@@ -99,13 +104,13 @@ impl RedisStock {
         keep: Option<Duration>,
     ) -> Result<bool, BackendError> {
         // In a cluster, this key is never set, and the script relies on that.
-        let histories = self.redis.key_beside(product.as_str(), "histories", "");
+        let histories = self.redis.key_beside(product.as_str(), HISTORIES_KEY, "");
         let mut reset = ScriptCall::of(&scripts::RESET, 5);
         reset.arg(self.stock(product)).arg(self.ledger(product)).arg(self.history(product));
         reset.arg(self.recorded(product)).arg(histories);
         reset.arg(stock).arg(generation.0).arg(condition).arg(self.keep_ms());
         reset.arg(keep.map(|keep| keep.as_millis() as u64));
-        self.redis.script(Op::Reset, &reset).await
+        ForeignKey::check(self.redis.script(Op::Reset, &reset).await?)
     }
 
     /// Like [`Stock::write`]. The result of an order with a `key` is stored with `times`.
@@ -299,9 +304,11 @@ impl Stock for RedisStock {
     }
 
     async fn close(&self, product: &Product) -> Result<(), BackendError> {
-        let mut close = ScriptCall::of(&scripts::CLOSE, 2);
-        close.arg(self.ledger(product)).arg(self.history(product));
-        let before: Option<String> = self.redis.script(Op::Reset, &close).await?;
+        let mut close = ScriptCall::of(&scripts::CLOSE, 4);
+        close.arg(self.stock(product)).arg(self.ledger(product));
+        close.arg(self.history(product)).arg(self.recorded(product));
+        let before: Option<String> =
+            ForeignKey::check(self.redis.script(Op::Reset, &close).await?)?;
         match before {
             Some(generation) => self.delete_idempotency_keys(product, &generation).await,
             None => Ok(()),

@@ -32,7 +32,7 @@ async fn a_delivered_reply_leaves_no_key() {
     server.reset("p", 2).await;
     for (more, outcome) in [("", "sold"), ("&fault=pause:1ms@work", "sold"), ("", "sold_out")] {
         server.post(&format!("{BUY}{more}")).await.assert_outcome(outcome);
-        for pattern in ["answer:*", "delivered:*", "queue:*"] {
+        for pattern in ["answer:*", "delivered:*", "locklab:queue:*"] {
             let description = format!("no {pattern} after {outcome}{more}");
             until(&description, async || keys(&redis, pattern).await == 0).await;
         }
@@ -50,7 +50,7 @@ async fn reply_is_retained_while_its_ticket_can_be_redelivered() {
     let other = redis.server(&[]);
     let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
     let elections = async {
-        until("the ticket is queued", async || keys(&redis, "queue:*").await == 1).await;
+        until("the ticket is queued", async || keys(&redis, "locklab:queue:*").await == 1).await;
         server.signal(Signal::SIGSTOP);
         redis.release("p").await;
         other.post(BUY).await.assert_outcome("sold");
@@ -72,7 +72,7 @@ async fn a_purchase_does_not_wait_for_its_acknowledgement() {
     let (redis, proxy, server) = Redis::behind_proxy(&["--command-timeout", "60s"]).await;
     server.reset("p", 1).await;
     // Only the acknowledgement has these two keys in a row.
-    proxy.hold_at("fence:p\r\n$7\r\nqueue:p");
+    proxy.hold_at("fence:p\r\n$15\r\nlocklab:queue:p");
     let both = async { tokio::join!(server.post(BUY), proxy.held()).0 };
     time::timeout(DEADLINE, both).await.unwrap().assert_outcome("sold");
     proxy.pass();
@@ -85,17 +85,19 @@ async fn a_purchase_does_not_wait_for_its_acknowledgement() {
 async fn a_consumer_that_cannot_remove_a_ticket_resigns() {
     let (redis, proxy, server) = Redis::behind_proxy(&[]).await;
     server.reset("p", 9).await;
-    let () = redis.send(&["MSET", "lock:p", "a stranger", "queue:x", "not a list"]).await;
+    let () = redis.send(&["MSET", "lock:p", "a stranger", "locklab:queue:x", "not a list"]).await;
     let mut buyers = Vec::new();
     for length in 1..=3 {
         buyers.push(server.begin(&format!("{BUY}&ttl=60s")));
-        until("it is queued", async || redis.send::<u32>(&["LLEN", "queue:p"]).await == length)
-            .await;
+        until("it is queued", async || {
+            redis.send::<u32>(&["LLEN", "locklab:queue:p"]).await == length
+        })
+        .await;
     }
     // The command that removes the first ticket fails with WRONGTYPE.
-    let first: String = redis.send(&["LINDEX", "queue:p", "0"]).await;
+    let first: String = redis.send(&["LINDEX", "locklab:queue:p", "0"]).await;
     let removal = |queue: &str| format!("{queue}\r\n${}\r\n{first}", first.len());
-    proxy.replace(&removal("queue:p"), &removal("queue:x"));
+    proxy.replace(&removal("locklab:queue:p"), &removal("locklab:queue:x"));
     redis.release("p").await;
     let mut tokens = Vec::new();
     for buyer in buyers {
@@ -115,7 +117,7 @@ async fn a_reply_that_a_reset_deleted_is_a_conflict() {
     server.reset("p", 9).await;
     let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
     let sell_and_reset = async {
-        until("the ticket is queued", async || keys(&redis, "queue:*").await == 1).await;
+        until("the ticket is queued", async || keys(&redis, "locklab:queue:*").await == 1).await;
         server.signal(Signal::SIGSTOP);
         redis.release("p").await;
         other.post(BUY).await.assert_outcome("sold");

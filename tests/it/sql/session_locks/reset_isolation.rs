@@ -6,7 +6,6 @@ use locklab_shop::{
     strategy_key::StrategyKey,
 };
 use serde_json::json;
-use sqlx::Executor;
 
 use crate::support::{
     backends::Backends,
@@ -14,7 +13,6 @@ use crate::support::{
     foreign_holder::held,
     held_purchase::hold_at,
     locklab_server::{Server, assert_sold},
-    log_reader::log,
     polling::until,
     proxy::Proxy,
     redis_server::Redis,
@@ -119,13 +117,13 @@ async fn a_shop_is_identified_by_its_stock_and_not_by_an_address() {
     while_holding(&local, lock, "p", async {
         // Only new connections are redirected.
         proxy.set_upstream(&redis.url());
-        let remote = Server::start_with_log(&arguments);
+        let remote = Server::start(&arguments);
         for _ in 0..2 {
             remote.reset_for(lock, "p", 9).await;
             assert_eq!(outcome(&peer, lock, "p").await, "busy", "another shop");
         }
-        let log = log(remote).await;
-        assert!(log.contains("still held after the reset") && log.contains("lock:p"), "{log}");
+        let reply = remote.post("/reset?product=p&lock=redlock").await;
+        assert_eq!(reply.json["still_held"][0]["key"], "lock:p", "{}", reply.text);
         // A reset that broke off has left the product closed.
         let generation: String = backends.redis.send(&["HGET", "ledger:p", "generation"]).await;
         let close = ["HSET", "ledger:p", "generation", "", "closed", &generation];
@@ -137,25 +135,6 @@ async fn a_shop_is_identified_by_its_stock_and_not_by_an_address() {
         assert_eq!(next[..8], generation[..8]);
     })
     .await;
-}
-
-/// Older versions take the same lock without a tag. A reset ends such a holder only if it cannot
-/// belong to another product or database.
-#[tokio::test]
-async fn reset_spares_an_untagged_holder_of_unknown_origin() {
-    let admin = SqlAdmin::mysql().await;
-    let mysql = &admin.backends.mysql;
-    let server = admin.backends.server(&[]);
-    let ignores_case = !mysql.fetch::<String>("SELECT VERSION()").await.contains("MariaDB");
-    for (database, product, survives) in
-        [("", "P", true), ("USE mysql;", "p", true), ("", "p", ignores_case)]
-    {
-        let mut holder = mysql.connect().await;
-        let take = format!("{database} DO GET_LOCK('locklab:p', 30)");
-        holder.execute(sqlx::AssertSqlSafe(&*take)).await.unwrap();
-        server.reset_for(admin.lock, product, 1).await;
-        assert_eq!(admin.is_locked().await, survives, "{database} {product}");
-    }
 }
 
 /// A reset ends the session of a cart, and with it the cart's other locks. Their next holder is no

@@ -352,10 +352,7 @@ impl Lock for EtcdLock {
         };
         let mut keys = self.etcd.command(Op::Clear, get).await?.take_kvs();
         keys.retain(|key| {
-            key.value_str()
-                .ok()
-                .and_then(Tag::from_token_suffix)
-                .is_none_or(|tag| tag == eviction.tag)
+            key.value_str().ok().and_then(Tag::from_token_suffix) == Some(eviction.tag)
         });
         // The holder goes last, so that no waiter gets the lock in between.
         keys.sort_unstable_by_key(|key| -key.create_revision());

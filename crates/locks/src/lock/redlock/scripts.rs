@@ -4,8 +4,6 @@ use std::sync::LazyLock;
 
 use redis::Script;
 
-use crate::token::{TAG_LEN, TAG_MAGIC};
-
 /// A Lua condition that is true if the node may not vote. KEYS: lock, mark. The last ARGV: whether
 /// a node without the mark may vote. The mark is the node's `run_id`. A restarted node may load an
 /// old mark from disk but have lost later votes; its new `run_id` invalidates that mark. A node
@@ -45,20 +43,6 @@ pub(super) static EXTEND: LazyLock<Script> = LazyLock::new(|| {
 /// without expiry.
 pub(super) static TIME_LEFT: LazyLock<Script> = LazyLock::new(|| {
     Script::new(&format!("return ({IS_QUARANTINED}) and -1 or redis.call('PTTL', KEYS[1])"))
-});
-
-/// Deletes the lock unless its holder has another tag, and wakes a waiter. KEYS: lock. ARGV:
-/// channel, tag.
-pub(super) static EVICT: LazyLock<Script> = LazyLock::new(|| {
-    Script::new(&format!(
-        r"
-        local holder = redis.pcall('GET', KEYS[1])
-        local tag = type(holder) == 'string' and string.sub(holder, -{TAG_LEN}) or ''
-        if tag ~= ARGV[2] and string.find(tag, '^{TAG_MAGIC}') then return end
-        redis.call('DEL', KEYS[1])
-        redis.pcall('PUBLISH', ARGV[1], '')
-        ",
-    ))
 });
 
 /// Releases a claim on a node. KEYS: lock. ARGV: token, optional channel. Returns 1: released; 0:

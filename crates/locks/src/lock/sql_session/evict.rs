@@ -33,15 +33,12 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
         let ended = match eviction {
             None => W::holders(&mut session, &key).await?,
             Some(Eviction { tag, is_closed }) => {
-                let mut ids = W::evictable(&mut session, &key, tag).await?;
+                let ids = W::evictable(&mut session, &key, tag).await?;
                 // A concurrent reset may have reopened the resource. The holder's write could then
                 // succeed after it has lost the other locks of its group.
                 if ids.is_empty() || !is_closed().await? {
                     return Ok(());
                 }
-                // A holder is tagged just after its grant, so it may have looked untagged.
-                let again = W::evictable(&mut session, &key, tag).await?;
-                ids.retain(|id| again.contains(id));
                 ids
             }
         };

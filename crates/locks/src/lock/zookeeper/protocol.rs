@@ -431,7 +431,7 @@ impl Lock for ZooKeeperLock {
     async fn evict(&self, name: &Name, eviction: Eviction<'_>) -> Result<(), BackendError> {
         let session = self.zookeeper.connected_session().await?;
         for node in self.all_contenders(Op::Clear, &session, name).await? {
-            if tag(&node).is_none_or(|tag| tag == eviction.tag) {
+            if tag(&node) == Some(eviction.tag) {
                 self.delete(Op::Clear, &session, name, &node).await?;
             }
         }

@@ -27,6 +27,7 @@ use crate::{
     order::{log::LogRateLimit, receipt::Receipt},
     outcome::Outcome,
     product::{Item, Product},
+    shop::lock_scope,
     stock::{
         Stock, WriteOutcome,
         idempotency::StoredResult,
@@ -101,11 +102,11 @@ impl Consumers {
         let redis = &dependencies.backends.redis;
         let lock = constructors::fenced(Arc::clone(redis), true);
         Arc::new(Self {
-            manager: LockManager::new(
+            manager: lock_scope::tagged(LockManager::new(
                 lock,
                 dependencies.releases.clone(),
                 Arc::new(LeaseMetrics::noop()),
-            ),
+            )),
             stock: RedisStock::new(Arc::clone(redis), dependencies.history),
             tickets,
             recorder: dependencies.recorder.clone(),

@@ -1,5 +1,6 @@
-//! Queue storage in Redis: `queue:{product}` is a list of tickets. Each entry begins with the time
-//! at which the ticket expires.
+//! Queue storage in Redis: `locklab:queue:{product}` is a list of tickets. Each entry begins with
+//! the time at which the ticket expires. The name is Locklab's own, because the consumer deletes
+//! what is no ticket, and job queues such as Sidekiq use `queue:default`.
 
 use std::sync::{Arc, LazyLock};
 
@@ -184,7 +185,7 @@ impl Tickets {
     }
 
     fn queue<'a>(&'a self, product: &'a Product) -> RedisKey<'a, &'a Product> {
-        self.redis.key("queue:", product)
+        self.redis.key("locklab:queue:", product)
     }
 
     fn delivered<'a>(&'a self, key: &'a IdempotencyRecord) -> RedisKey<'a, &'a IdempotencyRecord> {

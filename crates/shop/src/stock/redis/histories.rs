@@ -18,6 +18,8 @@ use locklab_locks::{
     error::BackendError,
 };
 
+/// The key of the sorted set that assigns the slots for histories.
+pub(super) const HISTORIES_KEY: &str = "locklab:histories";
 /// How many products may have a history.
 const HISTORIES_MAX: u32 = 100;
 /// For how long after its last record a history cannot be replaced by that of another product, in
@@ -52,7 +54,7 @@ impl RedisStock {
     /// The key of the sorted set of histories. `None` in a cluster, where no script can use it
     /// together with the keys of a product.
     fn histories(&self) -> Option<RedisKey<'_, &'static str>> {
-        (!self.redis.is_cluster()).then(|| self.redis.key("histories", ""))
+        (!self.redis.is_cluster()).then(|| self.redis.key(HISTORIES_KEY, ""))
     }
 
     /// Reads numbers and history of a product.
@@ -170,7 +172,7 @@ impl RedisStock {
             exists.arg(self.ledger(product)).arg(self.history(product)).arg(self.recorded(product));
             self.redis.command::<i64>(Op::Record, &exists).await?;
             let mut admit = ScriptCall::of(&scripts::ADMIT, 1);
-            admit.arg(self.redis.key("histories", "")).arg(product.as_str());
+            admit.arg(self.redis.key(HISTORIES_KEY, "")).arg(product.as_str());
             admit.arg(HISTORIES_MAX).arg(HISTORY_IDLE_S);
             let (has_slot, oldest): (u32, Option<String>) =
                 self.redis.script(Op::Record, &admit).await?;

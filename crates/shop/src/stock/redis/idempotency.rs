@@ -99,7 +99,7 @@ impl RedisStock {
 
     /// The key of the list that names the results of a product.
     fn result_index_key<'a>(&'a self, product: &'a Product) -> RedisKey<'a, &'a Product> {
-        self.redis.key("answers:", product)
+        self.redis.key("locklab:answers:", product)
     }
 
     /// Deletes all results of one generation of a product, in several pipelines: there may be many,

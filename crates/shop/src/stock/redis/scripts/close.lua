@@ -1,16 +1,20 @@
 -- Begins a reset: empties the generation, so that every write is rejected.
 --
--- KEYS  ledger, history
+-- KEYS  stock, ledger, history, record count
 -- ARGV  none
--- Returns the previous generation, or nil if the product does not exist.
+-- Returns {a key that is not Locklab's or nil, the previous generation or nil}.
 
-local ledger_key, history_key = unpack(KEYS)
+-- luacheck: read globals foreign_key
 
+local _, ledger_key, history_key = unpack(KEYS)
+
+local foreign = foreign_key(unpack(KEYS))
+if foreign then return {foreign, false} end
 local generation = redis.call('HGET', ledger_key, 'generation')
-if not generation then return false end
+if not generation then return {false, false} end
 -- Once a script has freed memory, Redis lets it write even if its memory is full.
 redis.call('DEL', history_key)
 if generation ~= '' then
     redis.call('HSET', ledger_key, 'generation', '', 'closed', generation)
 end
-return redis.call('HGET', ledger_key, 'closed')
+return {false, redis.call('HGET', ledger_key, 'closed')}

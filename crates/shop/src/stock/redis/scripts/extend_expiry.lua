@@ -11,9 +11,7 @@ local HEADROOM = 9 / 8
 local CENTURY_MS = 100 * 365 * 24 * 60 * 60 * 1000
 local default_keep_ms = ARGV[1]
 
-for first = 1, #KEYS, KEYS_PER_PRODUCT do
-    local ledger_key = KEYS[first]
-    local keep_ms = tonumber(redis.call('HGET', ledger_key, 'keep') or default_keep_ms)
+local function extend(first, keep_ms)
     local needed_ms = keep_ms > 0 and keep_ms or CENTURY_MS / HEADROOM
     for i = first, first + KEYS_PER_PRODUCT - 1 do
         local key = KEYS[i]
@@ -22,4 +20,10 @@ for first = 1, #KEYS, KEYS_PER_PRODUCT do
             redis.call('PEXPIRE', key, string.format('%.0f', needed_ms * HEADROOM))
         end
     end
+end
+
+for first = 1, #KEYS, KEYS_PER_PRODUCT do
+    local generation, keep_ms = unpack(redis.pcall('HMGET', KEYS[first], 'generation', 'keep'))
+    -- Without Locklab's ledger, the keys may be another application's.
+    if generation then extend(first, tonumber(keep_ms or default_keep_ms)) end
 end

@@ -3,20 +3,22 @@
 -- KEYS  stock, ledger, history, record count, set of histories
 -- ARGV  stock, random digits for the generation, 'always' or 'if absent',
 --       default idle expiry in ms (0: never), optionally this product's own
--- Returns 0 if the product exists and the condition is 'if absent', and otherwise 1.
+-- Returns {a key that is not Locklab's or nil, 1 if the product was put on sale or else 0}.
 --
 -- In a cluster, the last key never exists. While a slot is being moved, its old node would let the
 -- script delete keys, and not set them again. But if a key is missing from the start, the node
 -- rejects the whole script with TRYAGAIN, and the client retries.
 
--- luacheck: read globals server_id
+-- luacheck: read globals foreign_key server_id
 
 local stock_key, ledger_key, history_key, count_key, histories_key = unpack(KEYS)
 local stock, digits, condition, default_keep_ms, own_keep_ms = unpack(ARGV)
 
-if condition == 'if absent' and redis.call('EXISTS', ledger_key) == 1 then return 0 end
+local foreign = foreign_key(unpack(KEYS))
+if foreign then return {foreign, 0} end
+if condition == 'if absent' and redis.call('EXISTS', ledger_key) == 1 then return {false, 0} end
 -- The new generation keeps the first eight digits of the old one: the product's lineage.
-local open, closed = unpack(redis.pcall('HMGET', ledger_key, 'generation', 'closed'))
+local open, closed = unpack(redis.call('HMGET', ledger_key, 'generation', 'closed'))
 local lineage = string.match((open or '') .. (closed or ''), '^%x%x%x%x%x%x%x%x') or ''
 local generation = lineage .. string.sub(digits, #lineage + 1) .. server_id()
 -- Once a script has freed memory, Redis lets it write even if its memory is full.
@@ -30,4 +32,4 @@ if keep_ms ~= '0' then
     redis.call('PEXPIRE', stock_key, keep_ms)
     redis.call('PEXPIRE', ledger_key, keep_ms)
 end
-return 1
+return {false, 1}
