@@ -3,6 +3,7 @@
 use std::net::SocketAddr;
 
 use clap::{Args, ValueEnum};
+use strum::VariantArray;
 use tokio::time::Duration;
 use tokio_util::sync::CancellationToken;
 
@@ -11,6 +12,7 @@ use super::{
     choose_ttl::HoldsFormat,
     compare::CompareOptions,
     embed::Embed,
+    inherited::Inherited,
     latency::LatencyFlag,
     parsers::{
         FOREVER, address, any_duration, format_keep, host, keep, micros, name, positive_duration,
@@ -21,7 +23,10 @@ use super::{
     sql_connection::DatabaseArgs,
     tls::TlsArgs,
 };
-use locklab_locks::{clients::redis::Prefix, name::Name};
+use locklab_locks::{
+    clients::{redis::Prefix, tls::TlsFiles},
+    name::Name,
+};
 use locklab_shop::{number, strategy::server::Backend, strategy_key::StrategyKey};
 
 /// The heading, in the help, of flags about the servers that Locklab uses.
@@ -201,6 +206,10 @@ pub struct Config {
     #[arg(skip)]
     has_scenario_servers: bool,
 
+    /// What the process that has started this one says about its servers.
+    #[arg(skip)]
+    pub(crate) inherited: Inherited,
+
     /// Connection and response timeout for Redis
     #[arg(long, env = "LOCKLAB_COMMAND_TIMEOUT", default_value = "500ms", hide_short_help = true,
           value_parser = positive_duration)]
@@ -352,6 +361,28 @@ impl Config {
         (!urls.is_empty()).then(|| Vec::from_iter(urls.iter().map(Secret::expose)).join(","))
     }
 
+    /// Whether this backend is a server of the user's. Settings for TLS and logins are meant only
+    /// for those, and never for an embedded server.
+    #[must_use]
+    pub fn is_external(&self, backend: Backend) -> bool {
+        self.urls(backend).is_some()
+            && !self.has_scenario_servers
+            && !self.inherited.embedded.contains(&backend)
+    }
+
+    /// The TLS files for a backend.
+    #[must_use]
+    pub fn tls_files(&self, backend: Backend) -> TlsFiles {
+        match backend {
+            _ if !self.is_external(backend) => TlsFiles::default(),
+            Backend::Redis | Backend::Redlock => self.tls.redis(),
+            Backend::Etcd => self.tls.etcd(),
+            Backend::ZooKeeper => self.tls.zookeeper(),
+            // Their URLs name the files.
+            Backend::Postgres | Backend::MySql => TlsFiles::default(),
+        }
+    }
+
     /// Whether this backend is embedded while Redis is not. Its fencing tokens then restart with
     /// each start, while Redis remembers the highest one.
     #[must_use]
@@ -449,6 +480,8 @@ impl Config {
         let mut variables = self.databases.environment();
         variables.extend(self.tls.environment());
         variables.extend(self.redis.environment());
+        let embedded = Backend::VARIANTS.iter().copied().filter(|it| !self.is_external(*it));
+        variables.extend(Inherited { embedded: embedded.collect() }.environment());
         variables.extend([
             // Children use the servers of this process, and sell the products that it resets.
             ("LOCKLAB_EMBED", String::new()),

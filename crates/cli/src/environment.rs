@@ -19,6 +19,8 @@ use clap::{
 };
 
 use super::{Cli, Config};
+use locklab_locks::clients::sql::with_libpq_variables;
+use locklab_shop::strategy::server::Backend;
 
 /// The variables from which PostgreSQL clients read credentials that the URL omits.
 const PG_LOGIN_VARIABLES: [&str; 4] = ["PGUSER", "PGPASSWORD", "PGPASSFILE", "PGDATABASE"];
@@ -26,20 +28,25 @@ const PG_LOGIN_VARIABLES: [&str; 4] = ["PGUSER", "PGPASSWORD", "PGPASSFILE", "PG
 /// Re-executes this program, keeping its PID, to remove harmful variables or normalize values. A
 /// running program cannot safely change its own environment.
 ///
-/// Empty variables are removed, because Docker Compose passes unset variables as empty. So are
-/// `PG*` variables such as `PGSSLMODE` and `PGOPTIONS`: they are meant for other clients, but
-/// libraries would apply them to both embedded and configured PostgreSQL. Only credentials stay,
-/// because users keep passwords there. Credentials in a URL take precedence.
+/// Empty variables are removed, because Docker Compose passes unset variables as empty. `PG*`
+/// variables such as `PGSSLMODE` are renamed, because libraries would apply them to an embedded
+/// PostgreSQL too. They complete the user's URL under their new names. Credentials keep theirs, since
+/// the URL of an embedded server has its own.
 ///
 /// # Errors
 /// The program could not be re-executed.
 pub fn reexec_with_clean_env() -> io::Result<()> {
-    let is_stray = |(name, value): &(OsString, OsString)| {
-        let is_login = PG_LOGIN_VARIABLES.iter().any(|it| name == it);
-        value.is_empty() || (name.as_encoded_bytes().starts_with(b"PG") && !is_login)
-    };
-    let strays = env::vars_os().filter(is_stray).map(|(name, _)| (name, String::new()));
-    let changes: Vec<_> = strays.chain(normalized_variables()).collect();
+    let mut changes = Vec::new();
+    for (name, value) in env::vars_os() {
+        let is_login = PG_LOGIN_VARIABLES.iter().any(|it| name == *it);
+        if value.is_empty() {
+            changes.push((name, String::new()));
+        } else if name.as_encoded_bytes().starts_with(b"PG") && !is_login {
+            changes.push((renamed(&name.to_string_lossy()).into(), value.to_string_lossy().into()));
+            changes.push((name, String::new()));
+        }
+    }
+    changes.extend(normalized_variables());
     if changes.is_empty() {
         return Ok(());
     }
@@ -54,6 +61,20 @@ pub fn reexec_with_clean_env() -> io::Result<()> {
         };
     }
     Err(command.exec())
+}
+
+/// The name of a `PG*` variable after [`reexec_with_clean_env`].
+fn renamed(name: &str) -> String {
+    format!("LOCKLAB_PARENT_{name}")
+}
+
+/// Adds what the user's PostgreSQL URL omits from variables such as `PGSSLMODE`.
+pub(super) fn complete_postgres_url(config: &mut Config) {
+    if config.is_external(Backend::Postgres)
+        && let Some(url) = &mut config.databases.postgres_url
+    {
+        url.0 = with_libpq_variables(&url.0, |name| env::var(renamed(name)).ok());
+    }
 }
 
 /// The GitHub Actions job in which this process runs.

@@ -15,6 +15,7 @@ mod environment;
 mod failover;
 mod flag_checks;
 mod flag_names;
+mod inherited;
 mod inherited_flags;
 mod latency;
 mod leader;
@@ -147,6 +148,8 @@ impl Cli {
         let mut cli =
             Self::from_arg_matches(&matches).map_err(|error| error.format(&mut command))?;
         cli.config.clear_empty_values();
+        cli.config.inherited = inherited::Inherited::read();
+        environment::complete_postgres_url(&mut cli.config);
         let name = matches.subcommand_name().unwrap_or("serve");
         if !cli.config.latency.is_empty() && !scenarios::supports_latency(name) {
             let message = format!(

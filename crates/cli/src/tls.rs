@@ -7,8 +7,8 @@ use locklab_locks::clients::tls::TlsFiles;
 /// Certificates and keys for connections with TLS.
 #[derive(Debug, Clone, Args)]
 pub struct TlsArgs {
-    /// CA certificate (PEM) for verifying Redis servers and Redlock nodes that have rediss:// URLs.
-    /// By default, Locklab uses the system's trusted CAs
+    /// CA certificate (PEM) for verifying Redis servers and Redlock nodes. Their URLs must
+    /// then use TLS. By default, Locklab uses the system's trusted CAs
     #[arg(long, env = "REDIS_TLS_CA", hide_short_help = true, value_name = "FILE")]
     redis_tls_ca: Option<String>,
 
@@ -21,7 +21,7 @@ pub struct TlsArgs {
     #[arg(long, env = "REDIS_TLS_KEY", hide_short_help = true, value_name = "FILE")]
     redis_tls_key: Option<String>,
 
-    /// CA certificate (PEM) for verifying etcd members that have https:// URLs. By default, Locklab
+    /// CA certificate (PEM) for verifying etcd members, which must then have https:// URLs. By default, Locklab
     /// uses the system's trusted CAs
     #[arg(long, env = "ETCD_TLS_CA", hide_short_help = true, value_name = "FILE")]
     etcd_tls_ca: Option<String>,
@@ -35,7 +35,7 @@ pub struct TlsArgs {
     #[arg(long, env = "ETCD_TLS_KEY", hide_short_help = true, value_name = "FILE")]
     etcd_tls_key: Option<String>,
 
-    /// CA certificate (PEM) for verifying ZooKeeper servers that have tls:// addresses. By default,
+    /// CA certificate (PEM) for verifying ZooKeeper servers, which must then have tls:// addresses. By default,
     /// Locklab uses the system's trusted CAs
     #[arg(long, env = "ZOOKEEPER_TLS_CA", hide_short_help = true, value_name = "FILE")]
     zookeeper_tls_ca: Option<String>,

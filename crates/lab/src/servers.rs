@@ -197,7 +197,7 @@ async fn redis(
     let endpoint = endpoint.relayed(Backend::Redis, latency)?;
     let options = RedisOptions {
         url: endpoint.url.clone(),
-        tls: config.tls.redis(),
+        tls: config.tls_files(Backend::Redis),
         mode: config.redis.redis_mode.into(),
         pool_size: config.redis.redis_pool_size,
         rights: redis_acl::REDIS,
@@ -237,7 +237,7 @@ async fn redlock(
     };
     let options = RedlockOptions {
         urls: endpoint.url.split(',').map(str::to_owned).collect(),
-        tls: config.tls.redis(),
+        tls: config.tls_files(Backend::Redlock),
         timeout: config.redlock_timeout,
         restart_delay: config.redlock_restart_delay,
         are_new: !endpoint.embedded.is_empty() || config.redlock_new,
@@ -279,10 +279,11 @@ async fn etcd(
         Ok(endpoint) => endpoint.relayed(Backend::Etcd, latency)?,
         Err(reason) => return Ok((Err(reason), Endpoint::default())),
     };
+    let user_file = config.etcd_user_file.as_ref().filter(|_| config.is_external(Backend::Etcd));
     let options = locklab_locks::clients::etcd::EtcdOptions {
         endpoints: endpoint.url.split(',').map(str::to_owned).collect(),
-        user_file: config.etcd_user_file.as_ref().map(Into::into),
-        tls: config.tls.etcd(),
+        user_file: user_file.map(Into::into),
+        tls: config.tls_files(Backend::Etcd),
         timeout: config.etcd_timeout,
     };
     let client = EtcdClient::connect(&options, exporter.backend(BackendKind::Etcd, "etcd")).await;
@@ -350,7 +351,7 @@ async fn zookeeper(
         Err(reason) => return Ok((Err(reason), Endpoint::default())),
     };
     let hosts = endpoint.url.parse::<Hosts>()?;
-    let tls = config.tls.zookeeper();
+    let tls = config.tls_files(Backend::ZooKeeper);
     if hosts.is_tls {
         tls.check()?;
     }
@@ -360,6 +361,7 @@ async fn zookeeper(
         timeout: config.zookeeper_timeout,
         session_timeout: config.zookeeper_session_timeout,
     };
+    options.check_encryption()?;
     let metrics = exporter.backend(BackendKind::ZooKeeper, "zookeeper");
     Ok((Ok(Arc::new(ZooKeeperClient::connect(options, metrics).await)), endpoint))
 }

@@ -37,6 +37,9 @@ mod url_params;
 #[cfg(feature = "zookeeper")]
 pub mod zookeeper;
 
+#[cfg(any(feature = "redis", feature = "sql"))]
+pub use self::url_params::UnsupportedProtection;
+
 /// Placeholders for a build without the `etcd` feature.
 #[cfg(not(feature = "etcd"))]
 #[doc(hidden)]

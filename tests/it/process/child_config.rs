@@ -100,7 +100,8 @@ fn every_flag_is_inherited_or_explicitly_excluded() {
         read.extend(inherited.get(variable).map(|value| format!("--{name}={value}")));
     }
     assert_eq!(flags.len(), known.len(), "one of these is no flag any more: {known:?}");
-    assert_eq!(read.len(), inherited.len(), "each variable is that of a flag: {inherited:?}");
+    let of_flags = inherited.keys().filter(|name| !name.starts_with("LOCKLAB_PARENT_"));
+    assert_eq!(read.len(), of_flags.count(), "each variable is that of a flag: {inherited:?}");
     // A child that starts others in its turn tells them the same.
     let round_trip: HashMap<_, _> = config(&read).environment().into_iter().collect();
     assert_eq!(round_trip, inherited);
@@ -118,9 +119,17 @@ async fn buyer_processes_inherit_the_configuration() {
         "redis-replicas-acked" => (flag, "0"),
         _ => (flag, value),
     });
+    // This Redis has no TLS, and the scenario opens no other backend.
+    let is_used = |(flag, _): &(&str, &str)| {
+        let is_address =
+            ["-url", "-urls", "-endpoints", "-hosts"].iter().any(|it| flag.ends_with(it));
+        !flag.starts_with("redis-tls")
+            && (!is_address || ["redis-url", "allowed-hosts"].contains(flag))
+    };
+    let inherited: Vec<_> = inherited.into_iter().filter(is_used).collect();
     // A scenario refuses this flag, because it sends no traces itself.
     let (traces, flags): (Vec<_>, Vec<_>) =
-        inherited.into_iter().partition(|(flag, _)| *flag == "otlp-endpoint");
+        inherited.iter().copied().partition(|(flag, _)| *flag == "otlp-endpoint");
     let flags: Vec<String> =
         flags.iter().map(|(flag, value)| format!("--{flag}={value}")).collect();
     let race = ["oversell", "--processes=2", "--concurrency=2", "--delay=20s", "--quiet"];
@@ -143,7 +152,7 @@ async fn buyer_processes_inherit_the_configuration() {
         let relayed =
             |it: &String| it.starts_with("REDIS_URL=redis://127.0.0.1:") && !it.ends_with(&url);
         assert!(variables.iter().any(relayed), "{variables:?}");
-        for (flag, value) in inherited.into_iter().filter(|(flag, _)| *flag != "redis-url") {
+        for (flag, value) in inherited.iter().copied().filter(|(flag, _)| *flag != "redis-url") {
             let argument = line.get_arguments().find(|it| it.get_long() == Some(flag)).unwrap();
             let variable = format!("{}={value}", argument.get_env().unwrap().display());
             assert!(variables.contains(&variable), "{variable}: {variables:?}");

@@ -5,6 +5,7 @@ mod cli;
 mod embedded_access;
 mod embedded_cleanup;
 mod embedded_programs;
+mod encryption;
 mod environment;
 mod lab;
 mod missing_servers;

@@ -320,7 +320,7 @@ async fn named_lock_is_rejected_with_multiple_writers() {
 
 /// A URL means what it says, whatever the shell was set up for.
 #[tokio::test]
-async fn a_url_is_not_filled_from_the_environment() {
+async fn a_url_outranks_the_environment() {
     let (redis, postgres) = tokio::join!(Redis::start(), Postgres::shared());
     let scenario = [
         "oversell",
@@ -330,7 +330,8 @@ async fn a_url_is_not_filled_from_the_environment() {
         "--redis-url",
         &redis.url(),
     ];
-    let mut oversell = command(&[&scenario[..], &["--postgres-url", &postgres.url]].concat());
+    let url = format!("{}?sslmode=disable", postgres.url);
+    let mut oversell = command(&[&scenario[..], &["--postgres-url", &url]].concat());
     for (variable, value) in [
         ("PGHOST", "/nowhere"),
         ("PGHOSTADDR", "/nowhere"),

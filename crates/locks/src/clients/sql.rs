@@ -8,6 +8,7 @@ mod connection_url;
 mod error;
 mod fifo_pool;
 mod heartbeat;
+mod libpq_variables;
 mod literals;
 mod mysql_timeouts;
 mod pool;
@@ -27,8 +28,6 @@ use parking_lot::Mutex;
 use strum::IntoStaticStr;
 use tokio::time::{Duration, Instant};
 
-#[doc(hidden)]
-pub use self::connection_url::{NoTcpUrl, tcp_url};
 pub use self::{
     connection_url::InvalidUrl,
     literals::Value,
@@ -41,6 +40,11 @@ use self::{
     pool::{Pool, SqlConnector},
     session_settings::Settings,
     supervisor::Supervisor,
+};
+#[doc(hidden)]
+pub use self::{
+    connection_url::{NoTcpUrl, tcp_url},
+    libpq_variables::with_libpq_variables,
 };
 use crate::{
     clients::{

@@ -50,6 +50,12 @@ impl From<InvalidFiles> for io::Error {
 }
 
 impl TlsFiles {
+    /// Whether no file is set. A client rejects files beside an address without TLS.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        *self == Self::default()
+    }
+
     /// Whether the files can be used as they are now.
     ///
     /// # Errors

@@ -1,11 +1,6 @@
 //! Authentication methods and URL parameters of current MySQL and PostgreSQL versions.
 
-use crate::support::{
-    locklab_server::Server,
-    log_reader::log,
-    sql_database::assert_sells,
-    sql_servers::{MySql, Postgres},
-};
+use crate::support::{locklab_server::Server, sql_database::assert_sells, sql_servers::MySql};
 
 /// Until a user's first login, MySQL's `caching_sha2_password` needs the password itself. Each way
 /// to connect gets a new user.
@@ -54,17 +49,4 @@ async fn a_removed_authentication_plugin_is_named_with_a_fix() {
     let url = mysql.url.replace("root@", &format!("{user}:secret@"));
     let server = Server::start_async(&["--mysql-url", &url]).await;
     server.wait_for_reason("mysql-row", "IDENTIFIED WITH caching_sha2_password").await;
-}
-
-/// Such URLs keep working, but the log says which protection is off.
-#[tokio::test]
-async fn protections_that_are_not_enforced_are_named() {
-    let postgres = Postgres::shared().await;
-    let url = format!("{}?require_auth=md5&gssencmode=require", postgres.url);
-    let server = Server::start_with_log(&["--postgres-url", &url]);
-    server.wait_until_available("postgres-row").await;
-    let log = log(server).await;
-    for parameter in ["require_auth", "gssencmode"] {
-        assert!(log.contains(&format!("{parameter} is not supported, so this protection is off")));
-    }
 }

@@ -38,6 +38,13 @@ pub enum InvalidEndpoint {
     /// An endpoint asks for TLS, but the files of TLS cannot be used.
     #[error("invalid TLS configuration: {0}")]
     Tls(#[from] InvalidFiles),
+    /// TLS files or another endpoint ask for TLS, but this endpoint would get the login in clear.
+    #[error(
+        "a member has an http:// URL, although another member or a TLS file (ETCD_TLS_CA, \
+         ETCD_TLS_CERT or ETCD_TLS_KEY) asks for TLS. Use https:// for every member, or for none \
+         and unset the files"
+    )]
+    NotEncrypted,
 }
 
 /// The source of the credentials.
@@ -121,6 +128,10 @@ impl EtcdOptions {
             is_bare.map_err(|()| Malformed)?;
             endpoints.push(url);
         }
+        let has_scheme = |scheme| endpoints.iter().any(|it| it.scheme() == scheme);
+        if has_scheme("http") && (has_scheme("https") || !self.tls.is_empty()) {
+            return Err(InvalidEndpoint::NotEncrypted);
+        }
         Ok((endpoints, self.user_file.clone().map_or(login, Login::File)))
     }
 }
@@ -158,6 +169,7 @@ mod tests {
         {
             assert_eq!(split(&[bad]), None, "{bad}");
         }
+        assert_eq!(split(&["https://shop:x@a:1", "http://b:1"]), None, "b would get x in clear");
         assert_eq!(split(&[]), None, "no server would ever answer");
     }
 }

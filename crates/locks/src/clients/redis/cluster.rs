@@ -32,12 +32,12 @@ use self::{
 };
 use super::{
     Prefix, RedisClient, RedisOptions, RequiredCommand,
-    connection_url::Address,
+    connection_url::{Address, InvalidUrl},
     connector::{Connect, Connector, Host, Stream, Tcp, TlsContext},
     handshake::ConnectError,
     pool::ConnectionManager,
 };
-use crate::clients::{metrics::BackendMetrics, status::ServerStatus, tls::InvalidFiles};
+use crate::clients::{metrics::BackendMetrics, status::ServerStatus};
 
 /// How long new clients may take to reach their nodes, before the cluster is judged without them.
 const NODE_READY_TIMEOUT: Duration = Duration::from_millis(300);
@@ -112,7 +112,7 @@ impl Cluster {
         address: &Address,
         options: &RedisOptions,
         metrics: &Arc<BackendMetrics>,
-    ) -> Result<Arc<Self>, InvalidFiles> {
+    ) -> Result<Arc<Self>, InvalidUrl> {
         Ok(Arc::new(Self {
             seeds: address.nodes.clone(),
             tls: address.encryption(&options.tls, options.timeout)?,

@@ -15,7 +15,7 @@ use super::{
 };
 use crate::clients::{
     tls::{InvalidFiles, TlsFiles},
-    url_params::retain_known_params,
+    url_params::{UnsupportedProtection, retain_known_params},
 };
 
 const SENTINEL: &str = "redis+sentinel://";
@@ -28,6 +28,9 @@ const PORT: u16 = 6_379;
 
 /// What follows `#` in the URL of a server whose certificate is not to be checked.
 const INSECURE: &str = "insecure";
+
+const NOT_ENCRYPTED: &str = "TLS files are set (REDIS_TLS_CA, REDIS_TLS_CERT or REDIS_TLS_KEY), but this URL would \
+    not encrypt the connection. Use rediss://, or ?tls for Sentinel and Cluster, or unset the files";
 
 /// The URL cannot be used here.
 #[derive(Debug, thiserror::Error)]
@@ -45,6 +48,9 @@ pub enum InvalidUrl {
     /// The URL asks for TLS, but the files of TLS cannot be used.
     #[error("invalid TLS configuration: {0}")]
     Tls(#[from] InvalidFiles),
+    /// A setting asks for encryption or authentication that the connection would not have.
+    #[error(transparent)]
+    Unsupported(#[from] UnsupportedProtection),
 }
 
 /// Whether a string is a Redis URL. Does not connect.
@@ -139,7 +145,7 @@ impl Address {
             "unix" | "redis+unix" | "valkey+unix" => &["db", "user", "pass", "protocol"],
             _ => return Err(Malformed("unsupported scheme")),
         };
-        let url = retain_known_params(url, known).map_err(Malformed)?;
+        let url = retain_known_params(url, known)?;
         let protocol = url.query_pairs().find(|(name, _)| name == "protocol");
         if protocol.is_some_and(|(_, it)| !["2", "resp2", "3", "resp3"].contains(&&*it)) {
             return Err(Malformed("the protocol must be resp2 or resp3"));
@@ -179,9 +185,14 @@ impl Address {
         &self,
         files: &TlsFiles,
         timeout: Duration,
-    ) -> Result<Option<Arc<TlsContext>>, InvalidFiles> {
+    ) -> Result<Option<Arc<TlsContext>>, InvalidUrl> {
         if !is_secure(&self.url) {
-            return Ok(None);
+            // A Unix socket does not leave the machine.
+            let is_local = matches!(self.server, ConnectionAddr::Unix(_));
+            return match is_local || files.is_empty() {
+                true => Ok(None),
+                false => Err(UnsupportedProtection(NOT_ENCRYPTED).into()),
+            };
         }
         let skip_verify = self.url.fragment() == Some(INSECURE);
         let hosts = self.sentinels.iter().flat_map(|(hosts, _)| hosts).chain(&self.nodes);
@@ -218,11 +229,6 @@ impl Address {
         if tls.is_some() && ServerName::try_from(&*host.0).is_err() {
             return Err(Malformed("the host is not a valid TLS server name"));
         }
-        if tls.is_none() && *files != TlsFiles::default() {
-            tracing::warn!(
-                "TLS files are configured, but the connection is not encrypted. Use rediss://"
-            );
-        }
         Ok(Arc::new(Tcp { host, tls }))
     }
 }
@@ -240,10 +246,10 @@ mod tests {
         let address = Address::parse(text).ok()?;
         let timeout = Duration::from_secs(1);
         assert!(address.connector(&TlsFiles::default(), timeout).is_ok(), "{text}");
-        // With #insecure, the CA file is not read.
+        // With TLS, the file is read. Without, it must not be set.
         let nowhere = TlsFiles { cert: Some("/nowhere".into()), ..TlsFiles::default() };
         let read = address.encryption(&nowhere, timeout);
-        assert_eq!(read.is_err(), is_secure(&address.url), "{text}");
+        assert_eq!(read.is_ok(), text.contains("unix:"), "{text}");
         let shown = |(host, port): &Host| format!("{host}:{port}");
         let join = |hosts: &[Host]| hosts.iter().map(shown).collect::<Vec<_>>().join(",");
         let location = match (&address.sentinels, &address.nodes[..]) {
@@ -285,10 +291,10 @@ mod tests {
         ] {
             assert_eq!(read(url).as_deref(), Some(expected), "{url}");
         }
-        for url in ["a", "a/", "/main", "a,,b/main", "a:x/main", "a/main/x", "a/main?tls=no"] {
+        for url in ["a", "a/", "/main", "a,,b/main", "a:x/main", "a/main/x", "a/main?tls=yes"] {
             assert_eq!(read(&format!("redis+sentinel://{url}")), None, "{url}");
         }
-        for url in ["", "a,", "a:x", "a/main", "a?tls=no"] {
+        for url in ["", "a,", "a:x", "a/main", "a?tls=yes"] {
             assert_eq!(read(&format!("redis+cluster://{url}")), None, "{url}");
         }
         assert_eq!(read("redis+sentinel://a/main#x"), None);

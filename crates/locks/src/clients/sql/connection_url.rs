@@ -1,8 +1,10 @@
 //! Parses PostgreSQL and MySQL connection URLs.
 //!
 //! The parser of sqlx alone is not enough: it echoes invalid input in errors, logs unknown
-//! parameters, reads settings from the environment, and skips certificate verification where the
+//! parameters, ignores most settings of the environment, and skips certificate verification where the
 //! databases' own clients do not.
+
+use std::env;
 
 use sqlx::{
     ConnectOptions,
@@ -11,8 +13,8 @@ use sqlx::{
 };
 use url::Url;
 
-use super::Dialect;
-use crate::clients::url_params::retain_known_params;
+use super::{Dialect, libpq_variables::with_libpq_variables};
+use crate::clients::url_params::{UnsupportedProtection, retain_known_params};
 
 /// What the URL of one kind of database may contain.
 struct UrlSyntax {
@@ -46,7 +48,7 @@ const POSTGRES: UrlSyntax = UrlSyntax {
         "options",
     ],
     modes: &["disable", "allow", "prefer", "require", "verify-ca", "verify-full"],
-    other_mode: "sslmode must be one of disable, allow, prefer, require, verify-ca, verify-full",
+    other_mode: "sslmode (PGSSLMODE) must be one of disable, allow, prefer, require, verify-ca, verify-full",
 };
 
 const MYSQL: UrlSyntax = UrlSyntax {
@@ -71,18 +73,25 @@ const MYSQL: UrlSyntax = UrlSyntax {
 
 /// The parameters that name a CA, in URLs of both databases.
 const CA_PARAMETERS: &[&str] = &["sslrootcert", "ssl-root-cert", "sslca", "ssl-ca"];
+/// The parameters that name a client certificate.
+const CERT_PARAMETERS: &[&str] = &["sslcert", "ssl-cert"];
 /// The parameters that say what TLS is to do.
 const MODE: &[&str] = &["sslmode", "ssl-mode"];
 
 /// The URL cannot be used here. The error never contains it, nor a part of it, because any part may
 /// hold a password.
 #[derive(Debug, thiserror::Error)]
-#[error(
-    "not a database URL ({reason}); expected {scheme}://[user[:password]@]host[:port]/database"
-)]
-pub struct InvalidUrl {
-    reason: &'static str,
-    scheme: &'static str,
+#[error(transparent)]
+pub struct InvalidUrl(Problem);
+
+#[derive(Debug, thiserror::Error)]
+enum Problem {
+    #[error(
+        "not a database URL ({reason}); expected {scheme}://[user[:password]@]host[:port]/database"
+    )]
+    Malformed { reason: &'static str, scheme: &'static str },
+    #[error(transparent)]
+    Unsupported(UnsupportedProtection),
 }
 
 /// How to connect to a database.
@@ -93,16 +102,15 @@ pub(super) enum Target {
 }
 
 impl Target {
-    /// Reads a URL. Nothing is added from the environment, except who we are at a Postgres.
+    /// Reads a URL. The variables of libpq complete that of a PostgreSQL.
     pub(super) fn parse(dialect: Dialect, text: &str) -> Result<Self, InvalidUrl> {
-        let invalid = |reason| InvalidUrl { reason, scheme: dialect.into() };
-        let known = match dialect {
-            Dialect::Postgres => POSTGRES,
-            Dialect::MySql => MYSQL,
+        let (known, text) = match dialect {
+            Dialect::Postgres => (POSTGRES, with_libpq_variables(text, |it| env::var(it).ok())),
+            Dialect::MySql => (MYSQL, text.to_owned()),
         };
-        let (url, requires_binding) = known.read(text).map_err(invalid)?;
+        let (url, requires_binding) = known.read(&text)?;
         // An error of sqlx repeats what it is about.
-        let parse_error = |_| invalid("invalid user, password or parameter");
+        let parse_error = |_| known.malformed("invalid user, password or parameter");
         // sqlx logs every statement, and warns of slow ones. Here, these only wait for a lock,
         // which is normal.
         Ok(match dialect {
@@ -121,6 +129,8 @@ impl Target {
                     target = target.ssl_mode(PgSslMode::VerifyFull);
                 } else if should_verify_ca(&url) {
                     target = target.ssl_mode(PgSslMode::VerifyCa);
+                } else if has_only_a_client_cert(&url) {
+                    target = target.ssl_mode(PgSslMode::Require);
                 }
                 // A pooler may refuse a setting that it does not know, and no number here has a
                 // fraction.
@@ -130,6 +140,8 @@ impl Target {
                 let mut target = MySqlConnectOptions::from_url(&url).map_err(parse_error)?;
                 if should_verify_ca(&url) {
                     target = target.ssl_mode(MySqlSslMode::VerifyCa);
+                } else if has_only_a_client_cert(&url) {
+                    target = target.ssl_mode(MySqlSslMode::Required);
                 }
                 if let Some(host) = strip_brackets(target.get_host()) {
                     target = target.host(&host);
@@ -202,30 +214,42 @@ impl UrlSyntax {
     /// The URL without parameters that are not known here, if all others are valid; and whether it
     /// asks for channel binding. This client has none. But that is to keep out impostors, and so
     /// does the name in a certificate.
-    fn read(&self, text: &str) -> Result<(Url, bool), &'static str> {
+    fn read(&self, text: &str) -> Result<(Url, bool), InvalidUrl> {
         let place = text.split_once("://").map_or(text, |(_, rest)| rest);
         let place = place.split(['/', '?']).next().unwrap_or_default();
         if place.rsplit('@').next().is_some_and(|hosts| hosts.contains(',')) {
-            return Err(
+            return Err(self.malformed(
                 "multiple hosts are not supported. Use a proxy, or a DNS name that always points \
                  to the primary",
-            );
+            ));
         }
-        let url = Url::parse(text).map_err(|_| "invalid URL syntax")?;
-        let requires_binding = value(&url, &["channel_binding"]).is_some_and(|it| it == "require");
+        let mut url = Url::parse(text).map_err(|_| self.malformed("invalid URL syntax"))?;
         if !self.schemes.contains(&url.scheme()) {
-            return Err("unsupported scheme");
+            return Err(self.malformed("unsupported scheme"));
         }
-        let url = retain_known_params(url, self.parameters)?;
+        let binding =
+            value(&url, &["channel_binding"]).filter(|_| self.schemes == POSTGRES.schemes);
+        if binding.is_some() {
+            url = without(&url, &["channel_binding"]);
+        }
+        let requires_binding = binding.is_some_and(|it| !["disable", "prefer"].contains(&&*it));
+        let url = retain_known_params(url, self.parameters)
+            .map_err(|error| InvalidUrl(Problem::Unsupported(error)))?;
         let has_both = value(&url, &["hostaddr"]).is_some() && url.host_str().is_some();
         match value(&url, MODE) {
-            Some(mode) if !self.modes.contains(&mode.as_str()) => Err(self.other_mode),
-            // sqlx would look for the address in the certificate.
-            Some(mode) if has_both && mode.starts_with("verify") => {
-                Err("hostaddr cannot be combined with certificate verification: remove hostaddr")
+            Some(mode) if !self.modes.contains(&mode.as_str()) => {
+                Err(self.malformed(self.other_mode))
             }
+            // sqlx would look for the address in the certificate.
+            Some(mode) if has_both && mode.starts_with("verify") => Err(self.malformed(
+                "hostaddr cannot be combined with certificate verification: remove hostaddr",
+            )),
             _ => Ok((url, requires_binding)),
         }
+    }
+
+    fn malformed(&self, reason: &'static str) -> InvalidUrl {
+        InvalidUrl(Problem::Malformed { reason, scheme: self.schemes[0] })
     }
 }
 
@@ -266,9 +290,13 @@ fn should_verify_ca(url: &Url) -> bool {
     has_ca && value(url, MODE).is_none_or(|mode| mode.starts_with("require"))
 }
 
-/// Fills what the URL does not say of the server with the usual defaults. sqlx would take it from
-/// PGHOST, PGPORT, PGSSLMODE, PGSSLROOTCERT and PGAPPNAME. A shell that was set up for another
-/// server would then lead us there, or demand of an embedded server what it does not have.
+/// Whether the URL asks for TLS only by a client certificate. The default mode would fall back to no
+/// encryption.
+fn has_only_a_client_cert(url: &Url) -> bool {
+    value(url, CERT_PARAMETERS).is_some() && value(url, MODE).is_none()
+}
+
+/// Fills what the URL does not say of the server with the usual defaults, where those of sqlx differ.
 ///
 /// What the URL does not say of the user comes from where `psql` has it: PGUSER, PGDATABASE,
 /// PGPASSWORD, and the file that PGPASSFILE names, or `~/.pgpass`.
@@ -278,15 +306,9 @@ fn apply_defaults(mut target: PgConnectOptions, url: &Url) -> PgConnectOptions {
     if !has_host && !has_parameter(&["host", "hostaddr"]) {
         target = target.host("localhost");
     }
-    if url.port().is_none() && !has_parameter(&["port"]) {
-        target = target.port(5432);
-    }
     if target.get_database().is_none() {
         let user = target.get_username().to_owned();
         target = target.database(&user);
-    }
-    if !has_parameter(MODE) {
-        target = target.ssl_mode(PgSslMode::Prefer);
     }
     if !has_parameter(CA_PARAMETERS) {
         // No CAs but those of the system.
@@ -319,6 +341,8 @@ mod tests {
             ("postgres://h/d?sslrootcert=a&sslmode=require", "verify-ca"),
             ("postgres://h/d?sslrootcert=a&sslmode=prefer", "prefer"),
             ("postgres://h/d?sslrootcert=a&sslmode=verify-full", "verify-full"),
+            ("postgres://h/d?sslcert=a", "require"),
+            ("mysql://h/d?ssl-cert=a", "REQUIRED"),
             ("mysql://h/d", "PREFERRED"),
             ("mysql://h/d?ssl-mode=REQUIRED", "REQUIRED"),
             ("mysql://h/d?ssl-ca=a", "VERIFY_CA"),

@@ -10,7 +10,7 @@ use super::{
     connection_string::Hosts,
     tls_tunnel::{LastError, Tunnel},
 };
-use crate::clients::tls::TlsFiles;
+use crate::clients::tls::{InvalidFiles, TlsFiles};
 
 /// The longest session timeout: it is sent as signed 32-bit milliseconds.
 const SESSION_MAX: Duration = Duration::from_millis(i32::MAX as u64);
@@ -50,6 +50,7 @@ impl EnsembleConnector {
     /// Where a client that speaks no TLS finds the servers.
     pub(super) async fn servers(&self) -> Result<&str, Error> {
         let ZooKeeperOptions { hosts, tls, .. } = &self.options;
+        self.options.check_encryption().map_err(|it| Error::UnexpectedError(it.to_string()))?;
         if !hosts.is_tls {
             return Ok(&hosts.servers);
         }
@@ -107,6 +108,19 @@ impl ZooKeeperOptions {
             timeout: Duration::from_secs(2),
             session_timeout: Duration::from_secs(6),
         }
+    }
+
+    /// Checks that the hosts use TLS if there are files for it. Otherwise, no client connects.
+    ///
+    /// # Errors
+    /// They do not.
+    pub fn check_encryption(&self) -> Result<(), InvalidFiles> {
+        if self.hosts.is_tls || self.tls.is_empty() {
+            return Ok(());
+        }
+        let reason = "TLS files are set, but the connection would not be encrypted. Put tls:// \
+            before the hosts, or unset the files";
+        Err(InvalidFiles(reason.to_owned()))
     }
 
     /// Who may do what with the nodes that we create.

@@ -1,0 +1,28 @@
+//! What a Locklab process tells the processes that it starts, besides its flags.
+
+use std::env;
+
+use strum::VariantArray;
+
+use locklab_shop::strategy::server::Backend;
+
+const EMBEDDED: &str = "LOCKLAB_PARENT_EMBEDDED";
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Inherited {
+    /// The backends whose URLs are those of embedded servers.
+    pub embedded: Vec<Backend>,
+}
+
+impl Inherited {
+    pub fn read() -> Self {
+        let names = env::var(EMBEDDED).unwrap_or_default();
+        let is_named = |backend: &Backend| names.split(',').any(|it| it == <&str>::from(*backend));
+        Self { embedded: Backend::VARIANTS.iter().copied().filter(is_named).collect() }
+    }
+
+    pub fn environment(&self) -> Vec<(&'static str, String)> {
+        let names: Vec<&str> = self.embedded.iter().map(|it| <&str>::from(*it)).collect();
+        vec![(EMBEDDED, names.join(","))]
+    }
+}
