@@ -103,11 +103,12 @@ pub async fn reset(
     let reset = app.purchases.spawn(reset).await;
     let reset = reset.map_err(|error| Problem::internal(format!("reset failed: {error}")))?;
     let still_held = reset.map_err(|error| match error {
-        ResetError::Store(error) if let Some(key) = ForeignKey::of(&error) => Problem::foreign_key(
-            format!("{key}. Use another product name, or restart Locklab with --redis-prefix"),
-        )
-        .permanent(),
         ResetError::Store(error) => {
+            if let Some(key) = ForeignKey::of(&error) {
+                let advice =
+                    "Otherwise, use another product name, or restart Locklab with --redis-prefix";
+                return Problem::foreign_key(key.to_string()).advise(advice).permanent();
+            }
             let stores = Store::VARIANTS.iter().filter(|store| app.shop.stock(**store).is_ok());
             let is_single_store = strategy.is_some() || stores.count() == 1;
             let problem = Problem::from(error);

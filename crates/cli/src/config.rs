@@ -338,10 +338,10 @@ impl Config {
         !self.has_scenario_servers
     }
 
-    /// Whether the URLs already lead through the relays of `--latency`. Internal to Locklab.
-    #[doc(hidden)]
+    /// Whether another Locklab process has started this one. Its URLs then already lead through the
+    /// relays of `--latency`.
     #[must_use]
-    pub fn uses_relays_of_parent(&self) -> bool {
+    pub fn is_child(&self) -> bool {
         self.is_child
     }
 
@@ -470,6 +470,38 @@ impl Config {
         }
     }
 
+    /// Returns this configuration without the URLs of backends that are not `needed`. A lab always
+    /// has a Redis.
+    #[must_use]
+    pub fn only_with(mut self, needed: &[Backend]) -> Self {
+        for backend in Backend::VARIANTS.iter().filter(|it| !needed.contains(it)) {
+            match backend {
+                Backend::Redis => {}
+                Backend::Redlock => self.redlock_urls.clear(),
+                Backend::Etcd => self.etcd_endpoints.clear(),
+                Backend::ZooKeeper => self.zookeeper_hosts = None,
+                Backend::Postgres => self.databases.postgres_url = None,
+                Backend::MySql => self.databases.mysql_url = None,
+            }
+        }
+        self
+    }
+
+    /// Returns this configuration for one run of a scenario, which leaves nothing in the user's
+    /// servers that it would have to create first: no default product, and no tables.
+    #[must_use]
+    pub fn for_run(mut self, id: u32) -> Self {
+        self.stock = 0;
+        self.inherited.run = Some(id);
+        self
+    }
+
+    /// The id that [`Self::for_run`] has set, in this process or in its parent.
+    #[must_use]
+    pub fn run(&self) -> Option<u32> {
+        self.inherited.run
+    }
+
     /// The environment variables that give this configuration to a child process, except for what a
     /// child must not share. Flags would be wrong here: URLs hold passwords, and every user of the
     /// machine can see the flags of a process.
@@ -481,7 +513,8 @@ impl Config {
         variables.extend(self.tls.environment());
         variables.extend(self.redis.environment());
         let embedded = Backend::VARIANTS.iter().copied().filter(|it| !self.is_external(*it));
-        variables.extend(Inherited { embedded: embedded.collect() }.environment());
+        variables
+            .extend(Inherited { embedded: embedded.collect(), ..self.inherited }.environment());
         variables.extend([
             // Children use the servers of this process, and sell the products that it resets.
             ("LOCKLAB_EMBED", String::new()),

@@ -30,7 +30,10 @@ use locklab_cli::{Config, Embed};
 use locklab_lab::{Lab, latency};
 use locklab_locks::{duration, token::OwnerToken};
 use locklab_report::{Part, Report, Run};
-use locklab_shop::{backends::version::ServerVersion, product::Product, strategy_key::StrategyKey};
+use locklab_shop::{
+    backends::version::ServerVersion, product::Product, strategy::server::Backend,
+    strategy_key::StrategyKey,
+};
 
 /// The timeout for any wait in a scenario.
 pub const STEP_TIMEOUT: Duration = Duration::from_secs(60);
@@ -59,10 +62,14 @@ impl Harness {
         records: u32,
     ) -> Result<Self, ScenarioError> {
         let rows = strategies.iter().map(|id| id.row());
-        let embeds = rows.flat_map(|row| [row.backend, row.store.into()]).map(Embed::of).collect();
+        let needed: Vec<Backend> = rows.flat_map(|row| [row.backend, row.store.into()]).collect();
+        let embeds = needed.iter().copied().map(Embed::of).collect();
         let mut config = config.clone().keeping(records.saturating_mul(2)).embedding(embeds);
-        // Scenarios use their own products. "default" would be left behind on a user's server.
-        config.stock = 0;
+        // A user's own strategy may use any client that is configured.
+        if !strategies.iter().any(|it| it.is_custom()) {
+            config = config.only_with(&needed);
+        }
+        let config = config.for_run(rand::random());
         latency::check(&config).map_err(ScenarioError::Usage)?;
         let _spinner = Progress::spinner("Starting servers");
         let lab = Lab::open(&config).await?;

@@ -80,7 +80,7 @@ pub fn check(config: &Config) -> Result<(), String> {
 impl AddedLatency {
     pub(crate) fn start(config: &Config) -> Result<Arc<Self>, LabError> {
         let values = watch::Sender::new(Vec::new());
-        let has_relays = !config.latency.is_empty() && !config.uses_relays_of_parent();
+        let has_relays = !config.latency.is_empty() && !config.is_child();
         let relays = has_relays.then(|| Relays::start(values.subscribe()));
         let relays = relays.transpose().map_err(start_error)?;
         Ok(Arc::new(Self { flag: config.latency.clone(), values, relays }))

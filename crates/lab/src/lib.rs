@@ -86,6 +86,8 @@ pub struct Lab {
     /// Tasks that run until the lab is closed or dropped.
     background: Vec<AbortOnDropHandle<()>>,
     release_timeout: Duration,
+    /// Whether this lab ends its run, and so drops the private tables. Child processes share them.
+    owns_tables: bool,
 }
 
 impl Lab {
@@ -189,6 +191,7 @@ impl Lab {
                 closing: closing.drop_guard(),
                 background,
                 release_timeout: release_timeout(config),
+                owns_tables: !config.is_child(),
             })
         })
     }
@@ -239,8 +242,8 @@ impl Lab {
         self.release_timeout
     }
 
-    /// Flushes the history, releases all leases, and stops the embedded servers. All purchases must
-    /// have finished.
+    /// Flushes the history, releases all leases, drops private tables, and stops the embedded servers.
+    /// All purchases must have finished.
     pub async fn close(self) {
         let Self {
             shop,
@@ -251,6 +254,7 @@ impl Lab {
             closing,
             background,
             release_timeout,
+            owns_tables,
             ..
         } = self;
         // Records that do not reach the store in time are lost. The ledger still has every sale.
@@ -261,6 +265,13 @@ impl Lab {
             task.abort();
             // The error only says that the task was aborted.
             task.await.ok();
+        }
+        let databases = [&backends.postgres, &backends.mysql].into_iter().flatten();
+        for database in databases.filter(|_| owns_tables) {
+            if let Err(error) = database.stock.drop_private_tables().await {
+                // A scenario logs only this target.
+                tracing::warn!(target: "locklab::configuration", "{error}");
+            }
         }
         // This ends the health probes, which would report the stopped servers as down.
         drop((shop, backends, latency));

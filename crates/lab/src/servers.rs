@@ -416,11 +416,13 @@ async fn database(
         Ok(endpoint) => endpoint.relayed(backend, latency)?,
         Err(reason) => return Ok((Err(reason), Endpoint::default())),
     };
+    // An embedded server ends with its tables.
+    let run = config.run().filter(|_| endpoint.embedded.is_empty());
     let connect = async |kind, name, needs| {
         let options =
             SqlOptions { url: endpoint.url.clone(), pool_size, timeout: args.sql_timeout, needs };
         let metrics = exporter.backend(kind, name);
-        let client = SqlClient::connect(dialect, &options, metrics).await;
+        let client = SqlClient::connect_for_run(dialect, &options, metrics, run).await;
         let client = client.map(|it| it.with_waiter_limit(config.has_waiter_limit()));
         client.map(Arc::new).map_err(|error| match dialect {
             Dialect::Postgres => LabError::PostgresUrl(error),

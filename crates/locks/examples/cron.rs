@@ -25,9 +25,9 @@ use tokio::{
 /// The name that is locked.
 const JOB: &str = "nightly-report";
 /// The key under which the store keeps what it knows of the job.
-const RECORD: &str = "cron:record";
+const RECORD: &str = "locklab:cron:record";
 /// The effect of the job: a list of ticks, each with the token under which it was done.
-const RUNS: &str = "cron:runs";
+const RUNS: &str = "locklab:cron:runs";
 
 /// Begins a tick, and fences off earlier holders. KEYS: record. ARGV: fencing token. Returns the
 /// last completed tick, or -1 if the token is stale.

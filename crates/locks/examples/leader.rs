@@ -29,9 +29,9 @@ use tokio_util::sync::CancellationToken;
 /// The name that is locked.
 const LOCK_NAME: &str = "leader";
 /// The key of the highest fencing token that the store has seen.
-const FENCE_KEY: &str = "leader:bar";
+const FENCE_KEY: &str = "locklab:leader:fence";
 /// The key of what leaders have done: a list of the tokens under which they did it.
-const WRITES_KEY: &str = "leader:acts";
+const WRITES_KEY: &str = "locklab:leader:writes";
 /// Pause between two pieces of work, after a failure, and after a term.
 const INTERVAL: Duration = Duration::from_millis(50);
 

@@ -98,7 +98,7 @@ async fn a_job_runs_once_at_each_tick() {
     }
     ticks.retain(|_, output| is_done(output));
 
-    let runs: Vec<String> = redis.send(&["LRANGE", "cron:runs", "0", "-1"]).await;
+    let runs: Vec<String> = redis.send(&["LRANGE", "locklab:cron:runs", "0", "-1"]).await;
     let runs = runs.iter().map(|run| {
         let (tick, token) = run.split_once(' ').unwrap();
         (tick.parse().unwrap(), token.parse().unwrap())
@@ -134,10 +134,10 @@ async fn leader_changes_on_crash_lease_loss_or_resignation() {
         token = two.wait_for_line("leads under token ") => (two, one, token),
     };
     let token: u64 = token.parse().unwrap();
-    while redis.send::<usize>(&["LLEN", "leader:acts"]).await < 10 {
+    while redis.send::<usize>(&["LLEN", "locklab:leader:writes"]).await < 10 {
         time::sleep(POLL_INTERVAL).await;
     }
-    let writes: Vec<u64> = redis.send(&["LRANGE", "leader:acts", "0", "-1"]).await;
+    let writes: Vec<u64> = redis.send(&["LRANGE", "locklab:leader:writes", "0", "-1"]).await;
     assert!(writes.iter().all(|write| *write == token), "{token} is the only leader: {writes:?}");
 
     // The leader dies without resigning, so the other process has to wait for the end of the lease.
@@ -151,7 +151,7 @@ async fn leader_changes_on_crash_lease_loss_or_resignation() {
     assert!(next > token, "{next} follows {token}");
 
     // It may pause before its first write.
-    let last_write = ["LRANGE", "leader:acts", "-1", "-1"];
+    let last_write = ["LRANGE", "locklab:leader:writes", "-1", "-1"];
     while redis.send::<Vec<u64>>(&last_write).await.last() < Some(&next) {
         time::sleep(POLL_INTERVAL).await;
     }
@@ -169,7 +169,7 @@ async fn leader_changes_on_crash_lease_loss_or_resignation() {
     assert_eq!(reason, "it was interrupted; the lease was Released");
     assert_eq!(redis.send::<i64>(&["EXISTS", "lock:leader"]).await, 0);
 
-    let writes: Vec<u64> = redis.send(&["LRANGE", "leader:acts", "0", "-1"]).await;
+    let writes: Vec<u64> = redis.send(&["LRANGE", "locklab:leader:writes", "0", "-1"]).await;
     assert!(writes.is_sorted(), "no stale leader wrote after a newer one: {writes:?}");
     assert_eq!((writes.first(), writes.contains(&next)), (Some(&token), true));
 }

@@ -11,6 +11,7 @@ mod optimistic;
 mod outage;
 mod pool;
 mod poolers;
+mod private_tables;
 mod privileges;
 mod row_locks;
 mod server_settings;

@@ -60,7 +60,7 @@ pub async fn reproduce(
         .await?;
     // The strategy is tried in a lab that sells from the same MySQL.
     let servers = [(Backend::MySql, databases.url(Dialect::MySql).await?)];
-    let config = databases.config.with_servers(&servers);
+    let config = databases.config.with_servers(&servers).for_run(rand::random());
     let claim = "control: `mysql-lock` checks its lock before it writes. The purchase ends with \
         the outcome `lost`, so there is no oversell";
     let result = async {

@@ -14,12 +14,14 @@ mod mysql_timeouts;
 mod pool;
 mod pooler_check;
 mod prepared;
+mod private_tables;
 mod probe;
 mod schema;
 mod session;
 mod session_settings;
 mod single_writer;
 mod supervisor;
+mod tables;
 
 use std::{pin::pin, sync::Arc};
 
@@ -31,13 +33,14 @@ use tokio::time::{Duration, Instant};
 pub use self::{
     connection_url::InvalidUrl,
     literals::Value,
-    schema::{Table, Tables},
     session::{Row, Session},
     session_settings::{GRACE, Isolation},
+    tables::{Table, Tables},
 };
 use self::{
     connection_url::Target,
     pool::{Pool, SqlConnector},
+    private_tables::PrivateTables,
     session_settings::Settings,
     supervisor::Supervisor,
 };
@@ -52,7 +55,7 @@ use crate::{
         client_state::ClientState,
         file_limit,
         health::Health,
-        metrics::{BackendMetrics, ErrorKind as Kind},
+        metrics::{BackendMetrics, ErrorKind as Kind, Op},
     },
     duration,
     error::{BackendError, Cause},
@@ -160,13 +163,29 @@ impl SqlClient {
         options: &SqlOptions,
         metrics: Arc<BackendMetrics>,
     ) -> Result<Self, InvalidUrl> {
+        Self::connect_for_run(dialect, options, metrics, None).await
+    }
+
+    /// Like [`Self::connect`]. If the database lacks the required tables, all clients of one `run`
+    /// use private ones, until [`Self::drop_private_tables`]. Internal to Locklab.
+    #[doc(hidden)]
+    pub async fn connect_for_run(
+        dialect: Dialect,
+        options: &SqlOptions,
+        metrics: Arc<BackendMetrics>,
+        run: Option<u32>,
+    ) -> Result<Self, InvalidUrl> {
         let target = Target::parse(dialect, &options.url)?;
         let needs = options.needs;
         let pool_size = options.pool_size.max(1);
         let timeout = duration::timeout(options.timeout);
         let connector = SqlConnector::new(target.clone(), needs, timeout);
         let pool = Pool::new(connector, pool_size as usize, timeout);
-        let settings = Arc::<Settings>::default();
+        let private_tables = match (needs, run) {
+            (Requirements::Tables(tables), Some(run)) => Some(PrivateTables::new(tables, run)),
+            _ => None,
+        };
+        let settings = Arc::new(Settings::new(private_tables));
         let client_state = ClientState::new(metrics);
         let health = Health::new(&client_state);
         let mut supervisor = Supervisor {
@@ -194,6 +213,22 @@ impl SqlClient {
             health,
             client_state,
         })
+    }
+
+    /// Drops the tables that are private to the run, if it has any. Internal to Locklab.
+    ///
+    /// # Errors
+    /// The tables may remain. The text has the cause, and the statement that drops them.
+    #[doc(hidden)]
+    pub async fn drop_private_tables(self: &Arc<Self>) -> Result<(), String> {
+        let Some(private) = self.settings.private_tables().filter(|it| it.have_existed()) else {
+            return Ok(());
+        };
+        let sql = private.drop_sql();
+        let dropped =
+            async { self.admin_session().await?.change(self.timeout, Op::Reset, &sql, &[]).await };
+        let error = |error| format!("could not drop this run's tables: {error}. Run: {sql}");
+        dropped.await.map(drop).map_err(error)
     }
 
     /// The kind of this database.

@@ -5,37 +5,16 @@ use tokio::time::Duration;
 
 use super::{
     Dialect,
-    error::{MISSING, Phase, has_code, server_status},
+    error::{FORBIDDEN, MISSING, Phase, has_code, server_status},
+    private_tables::PrivateTables,
     probe::{Connection, step_timeout, within},
     session_settings::{Isolation, Settings},
+    tables::{Table, Tables},
 };
 use crate::clients::status::ServerStatus;
 
 /// How long it may take to create the tables.
 const MIGRATION_TIMEOUT: Duration = Duration::from_secs(60);
-
-/// Tables that a client needs.
-#[derive(Debug)]
-pub struct Tables {
-    /// Files of statements that make the tables, in this order. If anything is missing, all of them
-    /// are carried out, and they may be carried out twice: what exists already is left as it is.
-    pub files: &'static [&'static str],
-    /// The tables that exist afterwards.
-    pub tables: &'static [Table],
-    /// The names of the CHECKs that exist afterwards.
-    pub checks: &'static [&'static str],
-}
-
-/// What a table has to be like.
-#[derive(Debug, Clone, Copy)]
-pub struct Table {
-    /// The name of the table.
-    pub name: &'static str,
-    /// The names of its columns, with commas between them.
-    pub columns: &'static str,
-    /// How many unique keys it has, the primary one included.
-    pub keys: i64,
-}
 
 /// A table or a CHECK that was found: its name, what is wrong with it, and how many unique keys it
 /// has.
@@ -91,10 +70,24 @@ impl Tables {
         timeout: Duration,
     ) -> Result<(), ServerStatus> {
         let limit = step_timeout(timeout);
-        if within(limit, self.missing(connection, settings, timeout)).await?.is_none() {
+        let Some(missing) = within(limit, self.missing(connection, settings, timeout)).await?
+        else {
             return Ok(());
+        };
+        if let Some(private) = settings.private_tables() {
+            if private.have_existed() {
+                return Err(ServerStatus::Refusing(missing.into()));
+            }
+            // They must not be created unless they can be dropped. MySQL checks that privilege
+            // even for tables that do not exist.
+            within(limit, drop_tables(connection, private)).await?;
         }
-        within(MIGRATION_TIMEOUT, self.migrate(connection, settings)).await?;
+        let migrated = within(MIGRATION_TIMEOUT, self.migrate(connection, settings)).await;
+        if let (Err(_), Some(private)) = (&migrated, settings.private_tables()) {
+            // MySQL keeps the tables that it has created before the error.
+            within(limit, drop_tables(connection, private)).await.ok();
+        }
+        migrated?;
         match within(limit, self.missing(connection, settings, timeout)).await? {
             None => Ok(()),
             Some(missing) => Err(ServerStatus::Refusing(
@@ -130,23 +123,30 @@ impl Tables {
             }
             found => found.map_err(|error| server_status(&error, Phase::Probe))?,
         };
-        let missing = self.compare(&rows)?;
+        settings.choose_tables(rows.iter().map(|(name, ..)| name.as_str()));
+        let missing = self.compare(&rows, settings)?;
         let probed = match missing {
             Some(_) => Ok(()),
-            None => connection.run(&self.write_probe_sql()).await,
+            None => connection.run(&settings.with_table_names(&self.write_probe_sql())).await,
         };
         let missing = match probed {
             Err(error) if has_code(&error, MISSING) => Some(error.to_string()),
             Err(error) => return Err(connection.explain(&error, Phase::Probe).await),
             Ok(()) => missing,
         };
+        if let (Some(private), None) = (settings.private_tables(), &missing) {
+            private.set_have_existed();
+        }
         let rollback = connection.run("ROLLBACK").await;
         rollback.map_err(|error| server_status(&error, Phase::Probe)).map(|()| missing)
     }
 
     /// What is missing among the tables and CHECKs that were found.
-    fn compare(&self, rows: &[Row]) -> Result<Option<String>, ServerStatus> {
-        let find = |name: &str| rows.iter().find(|(found, ..)| found == name);
+    fn compare(&self, rows: &[Row], settings: &Settings) -> Result<Option<String>, ServerStatus> {
+        let find = |name: &str| {
+            let name = settings.with_table_names(name);
+            rows.iter().find(|(found, ..)| *found == name)
+        };
         let others = self.tables.iter().filter_map(|table| find(table.name));
         let others: Vec<&Row> = others.filter(|(_, kind, _)| !kind.is_empty()).collect();
         if let Some((name, kind, _)) = others.first() {
@@ -190,6 +190,7 @@ impl Tables {
         settings: &Settings,
     ) -> Result<(), ServerStatus> {
         for file in self.files {
+            let file = &*settings.with_table_names(file);
             // A message with several statements is one transaction in Postgres: either all of a
             // file is carried out, or nothing. MySQL commits each change of a table at once.
             let statements: Vec<String> = match connection.dialect() {
@@ -208,6 +209,20 @@ impl Tables {
         }
         Ok(())
     }
+}
+
+async fn drop_tables(
+    connection: &mut Connection,
+    private: &PrivateTables,
+) -> Result<(), ServerStatus> {
+    connection.run(&private.drop_sql()).await.map_err(|error| match has_code(&error, FORBIDDEN) {
+        true => ServerStatus::Refusing(
+            "this database has no Locklab tables, and the user could not drop temporary ones. Grant \
+             DROP on the database, or start `locklab serve` once to create the tables"
+                .into(),
+        ),
+        false => server_status(&error, Phase::Probe),
+    })
 }
 
 /// What is wrong with a table of this kind, and the statement that alters it, without its name.

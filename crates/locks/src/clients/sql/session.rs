@@ -213,25 +213,26 @@ impl Session {
         kind: StatementKind,
     ) -> BoxFuture<'a, Result<Rows, BackendError>> {
         let before = self.before(kind, wait);
+        let sql = self.client.settings.with_table_names(sql);
         let is_batch = kind == StatementKind::Batch || !before.is_empty();
         let is_prepared = kind == StatementKind::Prepared && self.is_dedicated && !is_batch;
         Box::pin(self.observe(op, wait, async move |link| match link {
             Connection::Postgres(connection) if is_prepared => {
-                let sql = numbered(sql);
+                let sql = numbered(&sql);
                 let values = arguments::<Postgres>(values)?;
                 let query = query_with(AssertSqlSafe(sql), values);
                 query.fetch_all(&mut *connection).await.map(Rows::Postgres)
             }
             Connection::Postgres(connection) => {
-                let sql = before + &literals::filled(sql, values)?;
+                let sql = before + &literals::filled(&sql, values)?;
                 connection.fetch_all(AssertSqlSafe(sql)).await.map(Rows::Postgres)
             }
             Connection::MySql(connection) if is_batch => {
-                let sql = before + &literals::filled_for_mysql(sql, values)?;
+                let sql = before + &literals::filled_for_mysql(&sql, values)?;
                 connection.fetch_all(AssertSqlSafe(sql)).await.map(Rows::MySql)
             }
             Connection::MySql(connection) => {
-                let query = query_with(AssertSqlSafe(sql), arguments::<MySql>(values)?);
+                let query = query_with(AssertSqlSafe(&*sql), arguments::<MySql>(values)?);
                 query.fetch_all(&mut *connection).await.map(Rows::MySql)
             }
         }))
@@ -282,25 +283,26 @@ impl Session {
             self.defer(statement);
         }
         let before = self.before(kind, wait);
+        let sql = self.client.settings.with_table_names(sql);
         let is_prepared = kind == StatementKind::Prepared && self.is_dedicated && before.is_empty();
         Box::pin(self.observe(op, wait, async move |link| match link {
             Connection::Postgres(connection) if is_prepared => {
-                let sql = numbered(sql);
+                let sql = numbered(&sql);
                 let values = arguments::<Postgres>(values)?;
                 let query = query_with(AssertSqlSafe(sql), values).execute(&mut *connection);
                 Ok(query.await?.rows_affected())
             }
             Connection::Postgres(connection) => {
-                let sql = before + &literals::filled(sql, values)?;
+                let sql = before + &literals::filled(&sql, values)?;
                 Ok(connection.execute(AssertSqlSafe(sql)).await?.rows_affected())
             }
             Connection::MySql(connection) if !before.is_empty() => {
-                let sql = before + &literals::filled_for_mysql(sql, values)?;
+                let sql = before + &literals::filled_for_mysql(&sql, values)?;
                 Ok(connection.execute(AssertSqlSafe(sql)).await?.rows_affected())
             }
             Connection::MySql(connection) => {
                 let values = arguments::<MySql>(values)?;
-                let query = query_with(AssertSqlSafe(sql), values).execute(&mut *connection);
+                let query = query_with(AssertSqlSafe(&*sql), values).execute(&mut *connection);
                 Ok(query.await?.rows_affected())
             }
         }))
@@ -311,7 +313,7 @@ impl Session {
     /// # Errors
     /// See [`BackendError`]: not sent, reply lost, or refused.
     pub async fn run(&mut self, op: Op, sql: &str) -> Result<(), BackendError> {
-        let message = mem::take(&mut self.deferred) + sql;
+        let message = mem::take(&mut self.deferred) + &self.client.settings.with_table_names(sql);
         if !matches!(sql, "COMMIT" | "ROLLBACK") {
             self.invalidate_timeouts();
         }

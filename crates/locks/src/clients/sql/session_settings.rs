@@ -6,13 +6,13 @@
 //! session, with another client's settings. Then each transaction sends its own settings along with
 //! its first statement.
 
-use std::fmt::Write;
+use std::{borrow::Cow, fmt::Write};
 
 use parking_lot::RwLock;
 use sqlx::{AssertSqlSafe, Executor, MySqlConnection, PgConnection};
 use tokio::time::Duration;
 
-use super::{Dialect, literals};
+use super::{Dialect, literals, private_tables::PrivateTables};
 
 /// How much longer than was asked for a wait for a lock may last, because MySQL rounds up to whole
 /// seconds.
@@ -201,14 +201,36 @@ pub(super) fn lock_timeout_sql(dialect: Dialect, wait: Duration) -> String {
 
 /// What the transactions of a client set. Which settings its server knows is learned when it is
 /// reached.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub(super) struct Settings {
     newer: RwLock<String>,
     /// For transactions that may hold rows while their buyer works.
     holders: RwLock<String>,
+    private_tables: Option<PrivateTables>,
 }
 
 impl Settings {
+    pub(super) fn new(private_tables: Option<PrivateTables>) -> Self {
+        Self { newer: RwLock::default(), holders: RwLock::default(), private_tables }
+    }
+
+    /// See [`PrivateTables::choose`].
+    pub(super) fn choose_tables<'a>(&self, existing: impl Iterator<Item = &'a str> + Clone) {
+        if let Some(private) = &self.private_tables {
+            private.choose(existing);
+        }
+    }
+
+    /// The client's private tables, if it uses any.
+    pub(super) fn private_tables(&self) -> Option<&PrivateTables> {
+        self.private_tables.as_ref().filter(|it| it.is_used())
+    }
+
+    /// `sql` with the names of the tables that the client uses.
+    pub(super) fn with_table_names<'a>(&self, sql: &'a str) -> Cow<'a, str> {
+        self.private_tables().map_or(sql.into(), |private| private.rename(sql).into())
+    }
+
     /// Learns which settings this Postgres takes.
     pub(super) async fn detect_supported(
         &self,
