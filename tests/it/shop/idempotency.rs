@@ -1,12 +1,21 @@
 //! `Idempotency-Key`: the same key gets the same result, and never causes a second sale.
 
 use futures_util::future::join_all;
-use locklab_locks::step::Step;
-use locklab_shop::strategy_key::StrategyKey;
+use locklab_locks::{
+    step::Step,
+    wait::{RetryOptions, RetryPolicy},
+};
+use locklab_shop::{
+    order::{ExtendedOrder, Order},
+    outcome::Outcome,
+    strategy::StrategyId,
+    strategy_key::StrategyKey,
+};
 use nix::sys::signal::Signal;
 use reqwest::{Method, StatusCode};
 use serde_json::json;
 use sqlx::Executor;
+use tokio_util::sync::CancellationToken;
 
 use crate::support::{
     backends::Backends,
@@ -15,6 +24,7 @@ use crate::support::{
     locklab_server::{Reply, Server},
     polling::until,
     redis_server::Redis,
+    simulated_shops::{REDIS, SimulatedShops, after, long_retry, ms},
 };
 
 /// What an answer consists of; times belong to each request.
@@ -73,8 +83,30 @@ async fn retry_after_a_disconnect_may_buy() {
         holder.resume().await.assert_outcome("sold");
         buy(&server, &query, "key").await.assert_outcome("sold");
         assert_eq!(sold(&server, lock).await, 2);
+        let busy = format!("locklab_purchases_total{{lock=\"{lock}\",outcome=\"busy\"}}");
+        assert_eq!(server.metric(&busy).await, 1.0, "{lock}: a disconnect is no outage");
     });
     join_all(tasks).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_repeat_has_one_deadline_for_the_original_and_the_lock() {
+    let shops = SimulatedShops::with_stock(StrategyId::Safe, 5).await;
+    shops.occupy(&[REDIS], "p", 60_000);
+    let send = async |gone| {
+        let patience = RetryOptions { wait: ms(3_000), gone, ..long_retry(RetryPolicy::Fixed) };
+        let order = Order { patience, ..shops.order(5_000, 1) };
+        let key = "key".parse().unwrap();
+        shops.processes[0].shop.execute_idempotent(&mut ExtendedOrder::from(&order), key).await.0
+    };
+    let gone = CancellationToken::new();
+    let (_, repeat, ()) = tokio::join!(
+        send(gone.clone()),
+        after(200, async || send(CancellationToken::new()).await),
+        after(2_500, async || gone.cancel()),
+    );
+    assert_eq!(repeat.outcome, Outcome::Busy);
+    assert!(repeat.retries > 0 && (ms(3_000)..ms(3_100)).contains(&repeat.duration), "{repeat:?}");
 }
 
 /// Sent twice, bought once; another key, or a reset, buys again.

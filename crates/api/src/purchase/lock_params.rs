@@ -5,13 +5,16 @@ use tokio::time::Duration;
 use crate::{
     request::{
         param_table::{BASE, CAP, EXTENSIONS, MAX_RETRIES, MISTAKE, RETRY, TTL, WAIT},
-        param_types::EXTENSIONS_MAX,
+        param_types::{EXTENSIONS_MAX, RETRIES_MAX},
         params::Fields,
     },
     response::problem::{Problem, Valid},
     state::ApiState,
 };
-use locklab_locks::{mistake::Mistake, wait::RetryOptions};
+use locklab_locks::{
+    mistake::Mistake,
+    wait::{RetryOptions, RetryPolicy},
+};
 use locklab_shop::strategy_key::StrategyKey;
 
 /// The ttl of the leases. Rejects a ttl that is too long or too short for the strategy.
@@ -90,7 +93,19 @@ pub fn mistake(fields: &mut Fields, strategy: StrategyKey) -> Result<Option<Mist
 
 /// The retry policy, backoff and timeout for acquiring the lock.
 pub fn retry_options(fields: &mut Fields) -> Result<RetryOptions, Problem> {
-    let policy = fields.take_or_default(&RETRY)?;
+    // Without retries, these would have no effect.
+    let expects_retries =
+        [&WAIT.any, &MAX_RETRIES.any, &BASE.any, &CAP.any].map(|it| fields.has(it));
+    let policy = match fields.take(&RETRY)? {
+        Some(policy) => policy,
+        None if expects_retries.contains(&true) => RetryPolicy::Jitter,
+        None => RetryPolicy::None,
+    };
+    let max_retries = match fields.has(&WAIT) && !fields.has(&MAX_RETRIES) {
+        // The default must not cut the wait short.
+        true => RETRIES_MAX as u32,
+        false => fields.take_or_default(&MAX_RETRIES)?.0,
+    };
     let base = fields.take_or_default(&BASE)?.0;
     // The default must not cut a longer base.
     let cap_min = if fields.has(&CAP) { Duration::ZERO } else { base };
@@ -98,7 +113,7 @@ pub fn retry_options(fields: &mut Fields) -> Result<RetryOptions, Problem> {
         policy,
         base,
         cap: fields.take_or_default(&CAP)?.0.max(cap_min),
-        max_retries: fields.take_or_default(&MAX_RETRIES)?.0,
+        max_retries,
         wait: fields.take_or_default(&WAIT)?.0,
         ..RetryOptions::default()
     })
@@ -106,8 +121,6 @@ pub fn retry_options(fields: &mut Fields) -> Result<RetryOptions, Problem> {
 
 #[cfg(test)]
 mod tests {
-    use locklab_locks::wait::RetryPolicy;
-
     use super::*;
 
     #[test]
@@ -115,6 +128,24 @@ mod tests {
         let options = retry_options(&mut Fields::default()).unwrap();
         let defaults = RetryOptions { seed: options.seed, ..RetryOptions::default() };
         assert_eq!(format!("{options:?}"), format!("{defaults:?}"));
+    }
+
+    #[test]
+    fn no_default_overrides_a_given_retry_parameter() {
+        use RetryPolicy::{Fixed, Jitter, None};
+        for (query, expected) in [
+            ("wait=10s", (Jitter, 1_000)),
+            ("wait=10s&retry=fixed", (Fixed, 1_000)),
+            ("wait=10s&retry=none", (None, 1_000)),
+            ("wait=10s&max_retries=2", (Jitter, 2)),
+            ("max_retries=2", (Jitter, 2)),
+            ("base=5ms", (Jitter, 15)),
+            ("retry=fixed", (Fixed, 15)),
+        ] {
+            let known = const { &[&RETRY.any, &BASE.any, &MAX_RETRIES.any, &WAIT.any] };
+            let options = retry_options(&mut Fields::query(Some(query), known).unwrap()).unwrap();
+            assert_eq!((options.policy, options.max_retries), expected, "{query}");
+        }
     }
 
     #[test]

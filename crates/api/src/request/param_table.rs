@@ -158,25 +158,32 @@ pub static EXTENSIONS: Parameter<Extensions> = Parameter::new(
 );
 pub static RETRY: Parameter<RetryPolicy> = Parameter::new(
     "retry",
-    Some("none"),
-    "How to retry when another request holds the lock, or after a version conflict. With `fifo`, \
+    None,
+    "How to retry when another request holds the lock, or after a version conflict. The default is \
+     `none`, or `jitter` if the request has `wait`, `max_retries`, `base` or `cap`. With `fifo`, \
      requests queue within each process, and up to 17 in a row share one lease and its fencing \
      token.",
 );
-pub static MAX_RETRIES: Parameter<Retries> =
-    Parameter::new("max_retries", Some("15"), "The maximum number of retries.");
+pub static MAX_RETRIES: Parameter<Retries> = Parameter::new(
+    "max_retries",
+    Some("15"),
+    "The maximum number of retries. The default is 15, or 1000 if the request has `wait`.",
+)
+.conditional_default();
 pub static WAIT: Parameter<Wait> = Parameter::new(
     "wait",
     Some("10s"),
     "The timeout for acquiring the lock. The request makes one final attempt at the deadline. With \
-     a row lock or `lock=queue`, the request blocks for at most this long. A number without a unit \
-     is in ms.",
-);
+     a row lock or `lock=queue`, the request blocks for at most this long. The default is `10s`. A \
+     number without a unit is in ms.",
+)
+.conditional_default();
 pub static BASE: Parameter<Wait> = Parameter::new(
     "base",
     Some("100ms"),
-    "The initial backoff of the retry policy. A number without a unit is in ms.",
-);
+    "The initial backoff of the retry policy. The default is `100ms`. A number without a unit is in \
+     ms.",
+).conditional_default();
 pub static CAP: Parameter<Wait> = Parameter::new(
     "cap",
     Some("2s"),

@@ -25,6 +25,7 @@ const DELAY_MAX: Duration = Duration::from_secs(60);
 const IDLE_EXPIRY_RANGE: RangeInclusive<Duration> = KEEP_MIN..=Duration::from_secs(365 * 86_400);
 /// The maximum number of lease extensions, so that one client cannot hold the lock forever.
 pub const EXTENSIONS_MAX: u64 = 10;
+pub const RETRIES_MAX: u64 = 1_000;
 
 pub trait Input: Sized {
     /// The types of the JSON values that are accepted. This is a constant, because every value in a
@@ -54,7 +55,7 @@ pub struct BoundedInt<T, const MIN: u64, const MAX: u64>(pub T);
 
 pub type Quantity = BoundedInt<u32, 1, { QUANTITY_MAX as u64 }>;
 pub type Units = BoundedInt<u64, 0, STOCK_MAX>;
-pub type Retries = BoundedInt<u32, 0, 1_000>;
+pub type Retries = BoundedInt<u32, 0, RETRIES_MAX>;
 pub type Extensions = BoundedInt<u32, 0, EXTENSIONS_MAX>;
 
 impl<T: TryFrom<u64>, const MIN: u64, const MAX: u64> Input for BoundedInt<T, MIN, MAX> {

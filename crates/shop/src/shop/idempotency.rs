@@ -62,7 +62,10 @@ impl Shop {
             let mut is_contended = false;
             let mut receipt = match begin(stock, order, name, ttl).await {
                 Ok((key, None)) => {
-                    order.base.to_mut().key = Some(key);
+                    let base = order.base.to_mut();
+                    base.key = Some(key);
+                    // One deadline covers the wait for the original, and that for the lock.
+                    base.patience.wait = base.patience.wait.saturating_sub(started.elapsed());
                     let observer = self.observer(order);
                     let receipt = self.sell(order, &observer).await;
                     is_contended = observer.is_contended();
