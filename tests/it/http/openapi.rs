@@ -119,7 +119,7 @@ async fn declared_defaults_change_no_request() {
     server.reset("shoes", 5).await;
     for members in [
         json!({"lock": "atomic", "items": [{"product_id": "shoes"}]}),
-        json!({"lock": "atomic", "product_id": "shoes"}),
+        json!({"lock_strategy": "atomic", "product_id": "shoes"}),
     ] {
         let receipt: Value = send(Method::POST, "/purchase", members).await.json().await.unwrap();
         assert_eq!((&receipt["outcome"], &receipt["lock"]), (&json!("sold"), &json!("atomic")));

@@ -89,10 +89,10 @@ impl<T: Input> Parameter<T> {
         self
     }
 
-    /// Adds a second accepted name, kept for compatibility.
+    /// Adds a second accepted name. A declared default would collide with it.
     const fn alias(mut self, alias: &'static str) -> Self {
         self.any.alias = Some(alias);
-        self
+        self.conditional_default()
     }
 }
 
@@ -101,8 +101,7 @@ pub static PRODUCT: Parameter<Product> = Parameter::new(
     Some("default"),
     "The name of the product. The default is `default`.",
 )
-.alias("product_id")
-.conditional_default();
+.alias("product_id");
 pub static PRODUCT_FILTER: Parameter<Product> = Parameter::new(
     "product",
     None,
@@ -126,7 +125,7 @@ pub static QUANTITY: Parameter<Quantity> =
 pub static LOCK: Parameter<StrategyKey> = Parameter::new(
     "lock",
     Some("safe"),
-    "The locking strategy to use. `/strategies` describes all of them.",
+    "The locking strategy to use. The default is `safe`. `/strategies` describes all of them.",
 )
 .alias("lock_strategy");
 pub static STORE_STRATEGY: Parameter<StrategyKey> = Parameter::new(
@@ -248,9 +247,9 @@ impl AnyParameter {
         self.name == name || self.alias == Some(name)
     }
 
-    /// The type, the default and the meaning of the parameter under one of its names.
-    fn describe(&self, name: &str) -> Schema {
-        let default = self.default.filter(|_| self.is_default_declared && name == self.name);
+    /// The type, the default and the meaning of the parameter.
+    fn describe(&self) -> Schema {
+        let default = self.default.filter(|_| self.is_default_declared);
         let default = default.map(|text| match self.types {
             [Type::Integer | Type::Boolean, ..] => serde_json::from_str(text).unwrap_or_default(),
             _ => Value::from(text),
@@ -318,7 +317,7 @@ pub fn describe_query(parameters: Parameters) -> Vec<path::Parameter> {
             .parameter_in(ParameterIn::Query)
             .required(Required::False)
             .description(Some(about))
-            .schema(Some(parameter.describe(name)))
+            .schema(Some(parameter.describe()))
             .build()
     };
     by_name(parameters).map(describe).collect()
@@ -342,7 +341,7 @@ pub fn describe_body(parameters: Parameters) -> RefOr<Schema> {
         .schema_type(Type::Object)
         .additional_properties(Some(AdditionalProperties::FreeForm(false)));
     let property = |body: ObjectBuilder, (name, parameter): (&str, &AnyParameter)| {
-        body.property(name, parameter.describe(name))
+        body.property(name, parameter.describe())
     };
     by_name(parameters).fold(body, property).into()
 }
