@@ -292,11 +292,43 @@ async fn lost_enqueue_reply_is_not_reported_as_rejected() {
     let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
     let serve = async {
         let lost = "locklab_faults_injected_total{fault=\"drop_reply\"}";
-        until("both replies are lost", async || server.metric(lost).await == 2.0).await;
+        until("both replies are lost", async || server.metric(lost).await >= 2.0).await;
         redis.release("p").await;
     };
     let path = "/purchase?product=p&lock=queue&ttl=60s&wait=60s&fault=drop-reply@enqueue";
     server.post_while(path, serve).await.with_status(200).assert_outcome("sold");
+    assert_sold(&server.audit("p").await, 1);
+}
+
+/// Redis never gets the ticket: the connection is reset, or frozen until the command times out.
+#[tokio::test]
+async fn lost_enqueue_is_sent_again() {
+    let (_redis, proxy, server) = Redis::behind_proxy(&[]).await;
+    server.reset("p", 5).await;
+    proxy.hold_at("delay_us");
+    let lose_twice = async {
+        for _ in 0..2 {
+            proxy.held().await;
+            proxy.reset_connections().await;
+        }
+        proxy.cut();
+    };
+    let reply = server.post_while("/purchase?product=p&lock=queue&wait=60s", lose_twice).await;
+    assert!(["sold", "unavailable"].contains(&reply.outcome()), "{}", reply.text);
+    server.wait_until_ready().await;
+    assert_sold(&server.audit("p").await, u8::from(reply.outcome() == "sold"));
+}
+
+#[tokio::test]
+async fn unconfirmed_ticket_is_not_busy() {
+    let (redis, server) = Redis::with_server(&[]).await;
+    server.reset("p", 5).await;
+    let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
+    let path = "/purchase?product=p&lock=queue&wait=200ms&fault=drop-reply@enqueue";
+    server.post(path).await.assert_unavailable();
+    server.post_with_key(path, "key").await.assert_unavailable();
+    redis.release("p").await;
+    server.post_with_key("/purchase?product=p&lock=queue", "key").await.assert_outcome("sold");
     assert_sold(&server.audit("p").await, 1);
 }
 

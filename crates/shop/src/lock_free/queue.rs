@@ -76,8 +76,8 @@ use locklab_locks::{
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// How long the result of an order without an idempotency key is kept, unless it is acknowledged.
 const ANSWER_TTL: Duration = Duration::from_secs(120);
-/// How often the same ticket is sent when replies are lost. A ticket that is in the queue twice is
-/// still served once.
+/// How often in a row the same ticket is sent when replies are lost. Each poll for its result then
+/// starts over. A ticket that is in the queue twice is still served once.
 const ENQUEUES_MAX: u32 = 2;
 /// How many acknowledgements may be in flight. Further results are left to expire.
 const ACKNOWLEDGEMENTS_MAX: usize = 1_024;
@@ -198,20 +198,21 @@ impl Queue {
         // consumer.
         let waiting = self.consumers.join(&item.product, order.ttl, order.delay);
         let ticket = Ticket::new(key.clone(), order);
-        let (enqueued, is_unique) = match self.enqueue(order, &ticket, observer).await {
-            Ok(enqueued) => enqueued,
-            Err(failure) => {
-                drop(reservation);
-                if let Failure::QueueFull(length) = failure {
-                    self.full_queues.rejected(&item.product, length);
+        let (enqueued, is_unique) =
+            match self.enqueue(order, &ticket, order.patience.wait, observer).await {
+                Ok(enqueued) => enqueued,
+                Err(failure) => {
+                    drop(reservation);
+                    if let Failure::QueueFull(length) = failure {
+                        self.full_queues.rejected(&item.product, length);
+                    }
+                    // The tickets in the queue may be from servers that have died. This server remains
+                    // a candidate for a while, so that the queue is drained.
+                    waiting.linger();
+                    return Err(failure);
                 }
-                // The tickets in the queue may be from servers that have died. This server remains
-                // a candidate for a while, so that the queue is drained.
-                waiting.linger();
-                return Err(failure);
-            }
-        };
-        let (entry, clock) = enqueued.unzip();
+            };
+        let (mut entry, mut clock) = enqueued.unzip();
         let _waiting = observer.map(WaitObserver::wait);
         recorder.flush();
         // Under an idempotency key, there may be a result from before the subscription.
@@ -251,26 +252,36 @@ impl Queue {
             if is_notified && was_reset(order, stock).await? {
                 break;
             }
+            let left = deadline.saturating_duration_since(Instant::now());
+            if entry.is_none()
+                && let Ok((enqueued, _)) = self.enqueue(order, &ticket, left, observer).await
+            {
+                (entry, clock) = enqueued.unzip();
+            }
         }
         receipt.wait = started.elapsed();
-        // If Redis is failing, the order was not held up by other requests, and "busy" would be
-        // wrong.
+        // If Redis is failing or may lack the ticket, the order was not held up by other requests,
+        // and "busy" would be wrong.
+        let is_gone = order.patience.gone.is_cancelled();
         let outage = self.redis.ensure_healthy(item.product.as_str()).err();
-        if order.key.is_some() && (order.patience.gone.is_cancelled() || outage.is_some()) {
-            // The client will retry with its key. If a consumer has taken the ticket already, the
-            // client finds that result.
+        let outage = outage.or_else(|| entry.is_none().then(ticket_not_confirmed));
+        let unserved = |outcome, reset| {
+            let lines = receipt.lines.clone();
+            StoredResult { order: key.order.clone(), outcome, reset, order_id: None, lines }
+        };
+        if order.key.is_some() && (is_gone || outage.is_some()) {
+            // The client will retry with its key, so no result is stored. If a consumer has taken
+            // the ticket already, the client finds that result.
             if let Some(entry) = &entry {
                 self.tickets.leave(&item.product, entry).await.ok();
             }
-            let cause = "the client is no longer waiting".into();
-            let disconnected = BackendError::Unknown { backend: "redis", cause };
-            return Err(failed(outage.map_or(disconnected, BackendError::into_unknown)));
+            return match outage {
+                Some(error) => Err(failed(error.into_unknown())),
+                None => Ok(unserved(Outcome::Busy, false)),
+            };
         }
-        let lines = receipt.lines.clone();
         let reset = was_reset(order, stock).await?;
-        let outcome = if reset { Outcome::Conflict } else { Outcome::Busy };
-        let unserved =
-            StoredResult { order: key.order.clone(), outcome, reset, order_id: None, lines };
+        let unserved = unserved(if reset { Outcome::Conflict } else { Outcome::Busy }, reset);
         let final_result = stock.conclude(&key, unserved).await;
         if let (Ok(_), Some(entry)) = (&final_result, &entry) {
             // The ticket would not be served any more. It is removed so that it takes up no slot in
@@ -332,12 +343,13 @@ impl Queue {
         &self,
         order: &Order,
         ticket: &Ticket,
+        wait: Duration,
         observer: Option<&WaitObserver<'_>>,
     ) -> Result<(Option<(Entry, RedisClock)>, bool), Failure> {
         let mut may_be_enqueued = false;
         for _ in 0..ENQUEUES_MAX {
             let product = &order.items[0].product;
-            let enqueued = self.tickets.enqueue(product, ticket, order.patience.wait).await;
+            let enqueued = self.tickets.enqueue(product, ticket, wait).await;
             match order.faults.reply(Step::Enqueue, enqueued) {
                 Ok(Enqueued::Waiting(entry, ahead, clock)) => {
                     if let Some(observer) = observer.filter(|_| ahead > 0) {
@@ -354,6 +366,11 @@ impl Queue {
         }
         Ok((None, false))
     }
+}
+
+fn ticket_not_confirmed() -> BackendError {
+    let cause = "it did not confirm that the order is in the queue".into();
+    BackendError::Unavailable { backend: "redis", cause }
 }
 
 fn work_exceeds_wait() -> BackendError {
