@@ -97,12 +97,20 @@ fn autocommit_statement_timeout(wait: Duration, timeout: Duration) -> u128 {
     if wait.is_zero() { 0 } else { milliseconds(wait + timeout / 2) }
 }
 
+/// Why this PostgreSQL cannot hold tables, if it is too old. Before version 13, `statement_timeout`
+/// limits a message as a whole, so a sale could not be kept from committing after its timeout.
+pub(super) fn unsupported_version(connection: &PgConnection) -> Option<&'static str> {
+    let is_too_old = connection.server_version_num().is_some_and(|version| version < 130_000);
+    is_too_old.then_some(
+        "this version could commit a sale after its request has timed out. Use PostgreSQL 13 or newer",
+    )
+}
+
 /// Sets up a dedicated session of Postgres, which no pooler gives to others. A session pooler may
 /// have kept an earlier client's prepared statements, whose names would collide with ours.
 ///
 /// A prepared statement cannot bring its own settings. So the session has those of one that waits
-/// for locks for `prepared_wait`. Before PostgreSQL 13, such a `statement_timeout` would limit
-/// every message as a whole, whatever its transaction sets.
+/// for locks for `prepared_wait`.
 pub(super) async fn configure_postgres(
     connection: &mut PgConnection,
     prepared_wait: Duration,
@@ -111,8 +119,7 @@ pub(super) async fn configure_postgres(
     let settings = format!(
         "DEALLOCATE ALL; SET lock_timeout = {}; SET statement_timeout = 0; \
          SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL READ COMMITTED, READ WRITE; {}; \
-         SELECT set_config('statement_timeout', '{}', false) \
-         WHERE CAST(current_setting('server_version_num') AS INT) >= 130000",
+         SET statement_timeout = {}",
         milliseconds(timeout),
         POSTGRES.replace("SET LOCAL", "SET"),
         autocommit_statement_timeout(prepared_wait, timeout),

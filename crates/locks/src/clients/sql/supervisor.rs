@@ -13,7 +13,7 @@ use super::{
     pool::Pool,
     pooler_check,
     probe::{Connection, step_timeout, within},
-    session_settings::Settings,
+    session_settings::{Settings, unsupported_version},
     single_writer,
 };
 use crate::clients::{
@@ -88,6 +88,11 @@ impl Supervisor {
         let limit = step_timeout(self.timeout);
         match self.needs {
             Requirements::Tables(tables) => {
+                if let Connection::Postgres(connection) = &connection
+                    && let Some(reason) = unsupported_version(connection)
+                {
+                    return Err(ServerStatus::Unfit(reason.into()));
+                }
                 within(limit, single_writer::check(&mut connection, false)).await?;
                 tables.check(&mut connection, &self.settings, self.timeout).await?;
                 let is_due = self.pooler_retry.is_some_and(|at| Instant::now() >= at);
