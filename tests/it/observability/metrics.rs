@@ -253,10 +253,8 @@ async fn overlaps_are_counted() {
         } else {
             server.race_overlapping(5, &query).await;
         }
-        // Only a scrape resets the peak.
-        server.get("/metrics?for=page").await.with_status(200);
-        let browser = server.request(Method::GET, "/metrics").header("accept", "text/html");
-        server.exchange(browser).await.with_status(200);
+        // Another scraper takes nothing away.
+        server.get("/metrics").await.with_status(200);
         let peak =
             server.metric(&format!("locklab_critical_sections_peak{{lock=\"{lock}\"}}")).await;
         let overlaps = server.metric(&format!("{overlaps}{{lock=\"{lock}\"}}")).await;

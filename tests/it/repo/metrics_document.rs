@@ -24,12 +24,7 @@ from fixed lists, so clients cannot add series without limit.
 The `lock` label is the strategy's name, and `backend` is a server or a database connection pool. When several processes
 share a port, each series has a `server` label, and `locklab_server_up` shows whether that process reported in time.
 
-## Scrapes and the peak gauge
-
-`locklab_critical_sections_peak` is the peak since the previous scrape, so **each scrape resets it**. A `curl` or a second
-scraper can therefore hide a peak from Prometheus. To read the metrics without that reset, request `/metrics?for=page`, as
-the k6 scripts do. The gauge then repeats the value of the last ordinary scrape. Opening `/metrics` in a browser does not
-reset it either.
+`locklab_critical_sections_peak` keeps each peak until it is scraped, and then for a minute, so that every scraper sees it.
 
 ## Grafana dashboards
 

@@ -34,10 +34,6 @@ pub struct Member {
     pub restarts: u32,
 }
 
-/// The metrics path for pages and load tests. Unlike a Prometheus scrape, which has no query, it
-/// does not consume the peak values since the last scrape.
-pub const PAGE_METRICS_PATH: &str = "/metrics?for=page";
-
 /// The state of a server process.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
@@ -65,9 +61,9 @@ impl Member {
     }
 
     /// Its metrics as text. `None`: the scrape timed out.
-    async fn metrics(&self, path: &'static str) -> Option<String> {
+    async fn metrics(&self) -> Option<String> {
         let request =
-            http_client::ask(http_client::connect_address(self.address), Method::GET, path);
+            http_client::ask(http_client::connect_address(self.address), Method::GET, "/metrics");
         let (status, text) = time::timeout(SCRAPE_TIMEOUT, request).await.ok()?.ok()?;
         (status == StatusCode::OK).then(|| String::from_utf8_lossy(&text).into_owned())
     }
@@ -100,9 +96,9 @@ impl Fleet {
     }
 
     /// Scrapes this path on every server, omitting those that do not respond.
-    pub async fn metrics(&self, path: &'static str) -> Vec<(Member, String)> {
+    pub async fn metrics(&self) -> Vec<(Member, String)> {
         let serving = self.members().into_iter().filter(|it| it.does() == ProcessState::Serves);
-        let request = serving.map(async |member| Some((member.metrics(path).await?, member)));
+        let request = serving.map(async |member| Some((member.metrics().await?, member)));
         let responses = join_all(request).await.into_iter().flatten();
         responses.map(|(text, member)| (member, text)).collect()
     }

@@ -135,8 +135,8 @@ definitions! {
          lock is granted, and ends when the stock is written. A purchase of several products \
          counts once for each product.";
     CRITICAL_SECTIONS_PEAK: "locklab_critical_sections_peak", Kind::Gauge,
-        "Shows the peak number of concurrent purchases in one product's critical section. Each \
-         scrape resets this metric.";
+        "Shows the peak number of concurrent purchases in one product's critical section. A \
+         peak is shown for a minute after the first scrape that saw it.";
     CRITICAL_SECTION_OVERLAPS: "locklab_critical_section_overlaps_total", Kind::Counter,
         "Counts how often two purchases were in one product's critical section at once. Overlaps \
          between different instances are not counted.";

@@ -11,7 +11,7 @@ use std::{
 
 use metrics::{Counter, Gauge, Histogram};
 use parking_lot::Mutex;
-use tokio::time::Instant;
+use tokio::time::{Duration, Instant};
 
 use crate::{
     metrics::definitions as def,
@@ -20,6 +20,9 @@ use crate::{
     strategy_key::{StrategyKey, StrategyMap},
 };
 use locklab_locks::metrics::{NOWHERE, Registry};
+
+/// Long enough for every scraper to see a peak: a minute is Prometheus's default interval.
+const PEAK_SHOWN_FOR: Duration = Duration::from_secs(60);
 
 /// The registries for the lock metrics of a strategy. Those that do not apply to it discard
 /// everything, so that it has no such series.
@@ -61,6 +64,9 @@ pub(crate) struct StrategyContention {
     handoff: Histogram,
     /// Peak number of requests in one critical section since the last scrape.
     peak_since_scrape: AtomicU32,
+    /// The peaks that are still shown, each with the time of its first scrape. Their values fall,
+    /// because a peak replaces the lower ones before it.
+    shown_peaks: Mutex<Vec<(Instant, u32)>>,
 }
 
 /// Who waits for one lock, and who is in its critical section.
@@ -93,6 +99,7 @@ impl ContentionTracker {
                 overlaps: def::CRITICAL_SECTION_OVERLAPS.counter(registry, &lock),
                 handoff: def::LOCK_HANDOFF.histogram(registry, &lock),
                 peak_since_scrape: AtomicU32::default(),
+                shown_peaks: Mutex::default(),
             })
         };
         Self { strategies: StrategyMap::from_fn(contention) }
@@ -120,15 +127,19 @@ impl ContentionTracker {
         products
     }
 
-    /// Sets the gauges of peaks to the highest values since the last call, and starts new peaks.
+    /// Sets the gauges of peaks, for a scrape. A peak is shown from the next call on, however late
+    /// that is, and then for [`PEAK_SHOWN_FOR`].
     pub fn show_peaks(&self) {
+        let now = Instant::now();
         for contention in self.strategies.values() {
             let by_product = contention.by_product.lock();
             let in_critical_section =
                 by_product.values().map(|counts| counts.in_critical_section).max().unwrap_or(0);
-            contention
-                .peak
-                .set(contention.peak_since_scrape.swap(in_critical_section, Ordering::Relaxed));
+            let latest = contention.peak_since_scrape.swap(in_critical_section, Ordering::Relaxed);
+            let mut shown = contention.shown_peaks.lock();
+            shown.retain(|(since, peak)| *peak > latest && now - *since < PEAK_SHOWN_FOR);
+            shown.push((now, latest));
+            contention.peak.set(shown[0].1);
         }
     }
 }
@@ -289,6 +300,8 @@ pub use crate::compat::Presence;
 
 #[cfg(test)]
 mod tests {
+    use tokio::time::advance;
+
     use super::*;
     use crate::metrics::exporter::Exporter;
 
@@ -304,8 +317,8 @@ mod tests {
         line.expect("the series is there").trim().to_owned()
     }
 
-    #[test]
-    fn short_overlaps_and_peaks_are_recorded() {
+    #[tokio::test(start_paused = true)]
+    async fn short_overlaps_and_peaks_are_recorded() {
         let (recorder, presence) = presence();
         let safe = presence.of(StrategyKey::default());
         let [items, others] = ["default", "other"]
@@ -318,21 +331,22 @@ mod tests {
         assert_eq!(value(&recorder, overlaps), "2");
         assert_eq!(value(&recorder, "locklab_critical_sections{lock=\"safe\"}"), "2");
         let peak = "locklab_critical_sections_peak{lock=\"safe\"}";
-        for expected in ["3", "1"] {
+        let scrape_after = async |seconds| {
+            advance(Duration::from_secs(seconds)).await;
             presence.show_peaks();
-            assert_eq!(value(&recorder, peak), expected);
-        }
+            value(&recorder, peak)
+        };
+        assert_eq!(scrape_after(600).await, "3", "a slow scraper sees the peak");
+        assert_eq!(scrape_after(59).await, "3", "and so does a second one");
+        assert_eq!(scrape_after(1).await, "1");
         drop((first, other_product));
-        presence.show_peaks();
-        assert_eq!(value(&recorder, peak), "1", "somebody was inside since the last time");
-        presence.show_peaks();
-        assert_eq!(value(&recorder, peak), "0");
+        assert_eq!(scrape_after(60).await, "1", "a purchase was inside since the last scrape");
+        assert_eq!(scrape_after(60).await, "0");
         assert!(presence.products().is_empty());
     }
 
     #[tokio::test(start_paused = true)]
     async fn handoff_is_measured_only_with_waiters() {
-        use tokio::time::{Duration, advance};
         let (recorder, presence) = presence();
         let safe = presence.of(StrategyKey::default());
         let product = Product::default();

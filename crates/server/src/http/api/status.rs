@@ -18,7 +18,7 @@ use utoipa::{IntoResponses, ToSchema};
 
 use crate::http::{
     description,
-    multi_process::{Member, PAGE_METRICS_PATH, ProcessState, merge_metrics},
+    multi_process::{Member, ProcessState, merge_metrics},
     state::App,
     ui,
 };
@@ -186,28 +186,15 @@ pub async fn readyz(State(app): State<Arc<App>>) -> Result<Json<HealthReply>, Pr
     get,
     path = "/metrics",
     tag = "about",
-    params((
-        "for" = Option<String>,
-        Query,
-        description = "A scrape resets `locklab_critical_sections_peak`, unless its whole query is \
-                       `for=page`. The gauge then repeats the value of the last ordinary scrape."
-    )),
     responses(
         (status = 200, description = "All metrics", body = String, content_type = "text/plain"),
         (status = 500, description = "The metrics could not be read"),
     )
 )]
-pub async fn metrics(
-    State(app): State<Arc<App>>,
-    uri: Uri,
-    headers: HeaderMap,
-) -> Result<Response, Problem> {
+pub async fn metrics(State(app): State<Arc<App>>) -> Result<Response, Problem> {
     let shared_app = Arc::clone(&app);
-    // A browser request must not consume the peak values that Prometheus scrapes next.
-    let is_for_page = uri == PAGE_METRICS_PATH || wants_html(&headers);
     let is_supervisor = app.fleet.supervisor().is_some();
-    let member_metrics =
-        app.fleet.metrics(if is_for_page { PAGE_METRICS_PATH } else { "/metrics" }).await;
+    let member_metrics = app.fleet.metrics().await;
     if is_supervisor && member_metrics.is_empty() {
         return Err(Problem::silent(
             "no server process responded. GET /servers shows the state of each process",
@@ -217,9 +204,7 @@ pub async fn metrics(
         if is_supervisor {
             return merge_metrics(&shared_app.fleet.members(), &member_metrics);
         }
-        if !is_for_page {
-            shared_app.shop.metrics().presence.show_peaks();
-        }
+        shared_app.shop.metrics().presence.show_peaks();
         shared_app.exporter.render()
     };
     let text = app.scrapes.text(render).await;

@@ -15,7 +15,7 @@ use tokio::{
 };
 
 use crate::http::{
-    multi_process::{Member, PAGE_METRICS_PATH},
+    multi_process::Member,
     state::App,
     ui::{
         self,
@@ -124,7 +124,7 @@ async fn update_live_pages(app: &Arc<App>) {
         // A race that ended before the previous sample has no part in this one.
         let ended_before = mem::replace(&mut ended, ended_races(app));
         let app = Arc::clone(app);
-        let texts = app.fleet.metrics(PAGE_METRICS_PATH).await;
+        let texts = app.fleet.metrics().await;
         // Rendering takes milliseconds, for which no purchase should wait.
         let rendered = task::spawn_blocking(move || {
             let at = Instant::now();
