@@ -148,10 +148,11 @@ async fn read_history(
 fn unsent_chunks(app: &ApiState, client: Option<&Client>, text: String) -> Result<Body, Problem> {
     let chunks = text.len().div_ceil(CHUNK_BYTES);
     let Some(quota) = app.unsent_chunks.take(client.map(|client| client.address), chunks) else {
-        return Err(Problem::overload(
-            "too many history downloads are still in progress. Finish reading earlier responses, \
-             or retry later",
-        ));
+        return Err(Problem::overload(format!(
+            "too many history downloads are still in progress (at most {} MiB unread). Finish \
+             reading earlier responses, or retry later",
+            (UNSENT_CHUNKS_MAX * CHUNK_BYTES) >> 20
+        )));
     };
     let text = Bytes::from(text);
     let chunk = move |index: usize| {

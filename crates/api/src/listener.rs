@@ -13,6 +13,7 @@
 //!    response. Each connection watches its own child of that token, which an eviction cancels too.
 
 mod connection_table;
+mod oversized_head;
 
 use std::{
     convert::Infallible,
@@ -43,14 +44,15 @@ use tokio::{
 use tokio_io_timeout::TimeoutStream;
 use tokio_util::{sync::CancellationToken, task::TaskTracker};
 
-use self::connection_table::{ConnectionTable, Slot};
+use self::{
+    connection_table::{ConnectionTable, Slot},
+    oversized_head::{ClientStream, HEAD_MAX},
+};
 use crate::{
-    request::client::Client,
+    request::client::{CONNECTIONS_MAX, Client},
     service::{PROBE_PATHS, Service},
 };
 
-/// The most connections that are open at once. The operating system may allow fewer.
-const CONNECTIONS_MAX: usize = 10_000;
 /// The listen backlog, which the operating system may reduce. A client that finds it full waits for
 /// a second or more before it connects again.
 pub const BACKLOG: u32 = CONNECTIONS_MAX as u32;
@@ -66,7 +68,6 @@ const KEEP_ALIVE: (HeaderName, HeaderValue) =
     (HeaderName::from_static("keep-alive"), HeaderValue::from_static("timeout=60"));
 /// How long a client may stop reading. What was sent to it waits in memory meanwhile.
 const WRITE_TIMEOUT: Duration = Duration::from_secs(20);
-const HEADER_MAX: usize = 64 * 1024;
 /// The backoff after a failed `accept`, such as when file descriptors have run out.
 const ACCEPT_BACKOFF: Duration = Duration::from_millis(10);
 /// How long idle connections stay open on shutdown, so that a request in transit does not hit a
@@ -204,23 +205,33 @@ impl Connections {
         });
         let mut stream = TimeoutStream::new(stream);
         stream.set_write_timeout(Some(WRITE_TIMEOUT));
-        let stream = TokioIo::new(Box::pin(stream));
+        let mut stream = ClientStream::new(Box::pin(stream));
         let close_idle = self.close_idle.clone();
         self.tasks.spawn(async move {
             let mut http = http1::Builder::new();
             // hyper would set a timer for each request. `ConnectionPermit::wait_for_header_timeout`
             // takes its place.
-            http.header_read_timeout(None::<Duration>).max_buf_size(HEADER_MAX);
-            let mut serving = pin!(http.serve_connection(stream, service));
+            http.header_read_timeout(None::<Duration>)
+                .max_buf_size(HEAD_MAX)
+                .max_header_size(HEAD_MAX);
             let result = async {
-                tokio::select! {
-                    // Poll the connection first: during shutdown, hyper does not read a pending
-                    // request.
-                    biased;
-                    result = serving.as_mut() => return result,
-                    () = close_idle.cancelled() => serving.as_mut().graceful_shutdown(),
-                }
-                serving.await
+                let result = {
+                    let mut serving =
+                        pin!(http.serve_connection(TokioIo::new(&mut stream), service));
+                    tokio::select! {
+                        // Poll the connection first: during shutdown, hyper does not read a pending
+                        // request.
+                        biased;
+                        result = serving.as_mut() => result,
+                        () = close_idle.cancelled() => {
+                            serving.as_mut().graceful_shutdown();
+                            serving.await
+                        }
+                    }
+                };
+                // An error only says that the client has gone.
+                stream.finish().await.ok();
+                result
             };
             tokio::select! {
                 // This comes first. After `close_all`, purchases are abandoned, and their handlers

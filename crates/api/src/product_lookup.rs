@@ -131,7 +131,10 @@ pub async fn with_audit_input<T: Send + 'static>(
 ) -> Result<T, Problem> {
     let permit = time::timeout(READERS_TIMEOUT, Arc::clone(&app.readers).acquire_owned());
     let Ok(Ok(permit)) = permit.await else {
-        return Err(Problem::overload("the server is busy with other history reads; retry later"));
+        return Err(Problem::overload(format!(
+            "the server was busy with other history reads for {READERS_TIMEOUT:?} (at most {READERS_MAX} at \
+ a time); retry later"
+        )));
     };
     let store = find_store(app, product, store_strategy).await?;
     let evidence = app.shop.evidence(product, store).await?;

@@ -211,7 +211,12 @@ fn admit(app: &ApiState, client: Option<&Client>) -> Result<InFlightPermit, Prob
         return Err(Problem::draining("the server is shutting down; try another instance"));
     }
     let permit = app.limiter.take(client.map(|client| client.address));
-    permit.ok_or_else(|| Problem::overload("too many purchases in flight; retry later"))
+    permit.ok_or_else(|| {
+        let limits = app.limiter.describe();
+        Problem::overload(format!(
+            "too many purchases in flight ({limits}). Retry later, or raise --max-in-flight"
+        ))
+    })
 }
 
 /// A parsed purchase request.

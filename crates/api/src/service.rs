@@ -19,6 +19,7 @@ use crate::{
         self,
         metrics::{HttpMetrics, Shed},
     },
+    request::client::CONNECTIONS_MAX,
     request::client::{Client, wants_html},
     response::problem::Problem,
     state::ApiState,
@@ -138,7 +139,9 @@ async fn admit(shared: &Shared, request: Request, is_overflow: bool) -> Response
         return problem.into_response();
     }
     let response = if is_overflow && !PROBE_PATHS.contains(&request.uri().path()) {
-        Problem::overload("too many open connections; retry later").into_response()
+        let limit = format!("at most {CONNECTIONS_MAX}, or three quarters of `ulimit -Hn`");
+        Problem::overload(format!("too many open connections ({limit}); retry later"))
+            .into_response()
     } else {
         let routed = AssertUnwindSafe(shared.router.call(request)).catch_unwind().await;
         routed.map_err(|_| Problem::internal("internal error; see the server log")).into_response()

@@ -2,6 +2,10 @@
 
 use reqwest::{Method, StatusCode};
 use serde_json::json;
+use tokio::{
+    io::{AsyncReadExt, AsyncWriteExt},
+    net::TcpStream,
+};
 
 use crate::support::locklab_server::{Reply, Server};
 
@@ -162,4 +166,33 @@ async fn bad_bodies_are_rejected_and_change_nothing() {
     // A charset does no harm.
     send("{\"quantity\":1}", Some("Application/JSON; charset=utf-8")).await.assert_outcome("sold");
     assert_eq!(server.get("/stock/default").await.json["sold"], 1);
+}
+
+/// No request here ever ends, so the reply cannot have waited for that.
+#[tokio::test]
+async fn a_request_past_a_limit_is_rejected_at_once_and_told_the_limit() {
+    let server = Server::start(&[]);
+    let address = server.url.trim_start_matches("http://");
+    let head = format!("POST /purchase HTTP/1.1\r\nhost: {address}\r\n");
+    let json = format!("{head}content-type: application/json\r\n");
+    let large = "x".repeat(1 << 20);
+    for (request, status, limit) in [
+        (format!("GET /purchase?product={large}"), 431, "65536 bytes"),
+        (format!("{head}cookie: {large}"), 431, "65536 bytes"),
+        (format!("{head}{}", "a: b\r\n".repeat(200)), 431, "100 headers"),
+        (format!("{json}content-length: 1000000000\r\n\r\n"), 413, "16384 bytes"),
+        (format!("{json}transfer-encoding: chunked\r\n\r\nffffff\r\n{large}"), 413, "16384 bytes"),
+    ] {
+        let mut socket = TcpStream::connect(address).await.unwrap();
+        socket.write_all(request.as_bytes()).await.unwrap();
+        let mut reply = Vec::new();
+        while !reply.ends_with(b"}\n") {
+            assert_ne!(socket.read_buf(&mut reply).await.unwrap(), 0, "{status}: {reply:?}");
+        }
+        let reply = String::from_utf8(reply).unwrap();
+        assert!(
+            reply.starts_with(&format!("HTTP/1.1 {status}")) && reply.contains(limit),
+            "{reply}"
+        );
+    }
 }

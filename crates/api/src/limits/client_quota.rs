@@ -30,6 +30,11 @@ impl Budget {
         self.max - self.max / RESERVE_DIVISOR
     }
 
+    /// The limits, for a rejection.
+    pub(super) fn describe(&self) -> String {
+        format!("at most {}, and {} from one address", self.max, self.max_per_client())
+    }
+
     /// Whether `count` more units would exceed the client's quota.
     pub(super) fn exceeds_quota(&self, client: Option<IpAddr>, count: usize) -> bool {
         self.by_client.get(&client).copied().unwrap_or_default() + count > self.max_per_client()
@@ -75,9 +80,9 @@ impl ClientQuota {
         Arc::new(Self(Mutex::new(Budget::new(max))))
     }
 
-    /// The most that one address may take.
-    pub fn max_per_client(&self) -> usize {
-        self.0.lock().max_per_client()
+    /// The limits, for a rejection.
+    pub fn describe(&self) -> String {
+        self.0.lock().describe()
     }
 
     /// Reserves `count` units for this client. `None` if the budget or the client's quota would be

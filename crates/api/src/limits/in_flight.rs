@@ -76,6 +76,11 @@ impl InFlightLimiter {
         Some(InFlightPermit { id, limiter: Arc::clone(self) })
     }
 
+    /// The limits, for a rejection.
+    pub fn describe(&self) -> String {
+        self.permits.lock().budget.describe()
+    }
+
     /// Aborts all purchases, and returns their number.
     pub fn abandon(&self) -> usize {
         let entries = mem::take(&mut self.permits.lock().by_id);

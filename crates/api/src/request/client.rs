@@ -11,6 +11,9 @@ pub struct Client {
     pub is_overflow: bool,
 }
 
+/// The most connections that are open at once. The operating system may allow fewer.
+pub const CONNECTIONS_MAX: usize = 10_000;
+
 /// Whether the client prefers HTML to JSON, by the quality values of `Accept`. JSON wins a tie.
 pub fn wants_html(headers: &HeaderMap) -> bool {
     let weight = |media_type: &str| {

@@ -24,8 +24,6 @@ use crate::{
 };
 
 const BODY_MAX: usize = 16 * 1024;
-/// The request body timeout. An oversized body is still drained and discarded: closing the
-/// connection mid-write would give the client a connection error instead of the error response.
 const BODY_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The field of a form that holds the admin token. Only a body may have it, so that the token is
@@ -390,15 +388,7 @@ pub async fn read_bytes(body: Body) -> Result<Vec<u8>, Problem> {
     if body.is_end_stream() {
         return Ok(Vec::new());
     }
-    let content_length = body.size_hint().lower();
-    let mut read = 0;
-    let collected = time::timeout(BODY_TIMEOUT, collect(body, &mut read)).await;
-    if content_length.max(read) > BODY_MAX as u64 {
-        return Err(Problem::body_too_large(format!(
-            "the request body is too large. Send at most {BODY_MAX} bytes"
-        )));
-    }
-    collected.unwrap_or_else(|_| {
+    time::timeout(BODY_TIMEOUT, collect(body)).await.unwrap_or_else(|_| {
         let seconds = BODY_TIMEOUT.as_secs();
         Err(Problem::slow_body(format!(
             "the request body arrived too slowly. Send the whole body within {seconds} s"
@@ -406,19 +396,23 @@ pub async fn read_bytes(body: Body) -> Result<Vec<u8>, Problem> {
     })
 }
 
-/// Reads a body, but keeps only [`BODY_MAX`] bytes of it. `read` counts all bytes.
-async fn collect(mut body: Body, read: &mut u64) -> Result<Vec<u8>, Problem> {
+/// Reads a body of at most [`BODY_MAX`] bytes.
+async fn collect(mut body: Body) -> Result<Vec<u8>, Problem> {
     let mut bytes = Vec::new();
-    while let Some(frame) = body.frame().await {
+    while bytes.len() as u64 + body.size_hint().lower() <= BODY_MAX as u64 {
+        let Some(frame) = body.frame().await else { return Ok(bytes) };
         let frame = frame
             .map_err(|error| Problem::malformed_body(format!("the body is incomplete: {error}")))?;
-        let Some(data) = frame.data_ref() else { continue };
-        *read += data.len() as u64;
-        if *read <= BODY_MAX as u64 {
-            bytes.extend_from_slice(data);
-        }
+        bytes.extend_from_slice(&frame.into_data().unwrap_or_default());
     }
-    Ok(bytes)
+    // The rest is discarded while the response is sent. Closing the connection instead would give a
+    // client that is still writing a connection error.
+    tokio::spawn(time::timeout(BODY_TIMEOUT, async move {
+        while let Some(Ok(_)) = body.frame().await {}
+    }));
+    Err(Problem::body_too_large(format!(
+        "the request body is too large. Send at most {BODY_MAX} bytes"
+    )))
 }
 
 #[cfg(test)]

@@ -21,7 +21,7 @@ use locklab_shop::{
     strategy_key::StrategyKey,
 };
 
-const PROBLEM_JSON: &str = "application/problem+json";
+pub(crate) const PROBLEM_JSON: &str = "application/problem+json";
 /// The `Retry-After` value, in seconds. A backend that was down may have recovered by then.
 const RETRY_AFTER: HeaderValue = HeaderValue::from_static("1");
 
@@ -131,6 +131,8 @@ impl Problem {
             "Method not allowed";
         slow_body, REQUEST_TIMEOUT, "slow-body", "Request body timed out";
         body_too_large, PAYLOAD_TOO_LARGE, "body-too-large", "The body is too large";
+        head_too_large, REQUEST_HEADER_FIELDS_TOO_LARGE, "head-too-large",
+            "The URL or the headers are too large";
         media_type, UNSUPPORTED_MEDIA_TYPE, "unsupported-media-type", "The body is not JSON";
         race_under_way, CONFLICT, "race-under-way", "Another race is running";
         foreign_key, CONFLICT, "foreign-key", "The product's key is not Locklab's";

@@ -383,8 +383,9 @@ impl SqlClient {
     #[doc(hidden)]
     #[must_use]
     pub fn exhausted_error(&self) -> BackendError {
-        let reason = self.client_state.with_hint("the connection pool is exhausted");
-        BackendError::no_capacity(self.name(), reason)
+        let size = self.pool_size;
+        let reason = format!("at its size of {size}, the connection pool is exhausted");
+        BackendError::no_capacity(self.name(), self.client_state.with_hint(reason))
     }
 
     /// Takes a connection from the pool within the timeout, for a question that waits for no lock.

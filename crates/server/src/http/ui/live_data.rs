@@ -105,8 +105,7 @@ impl Live {
     pub fn admit(&self, address: Option<IpAddr>) -> Result<QuotaPermit, Problem> {
         let permit = self.viewer_quota.take(address, 1);
         permit.ok_or_else(|| {
-            let per_client = self.viewer_quota.max_per_client();
-            let limits = format!("at most {VIEWERS_MAX}, and {per_client} from one address");
+            let limits = self.viewer_quota.describe();
             Problem::overload(format!("too many event streams ({limits}); close one and retry"))
         })
     }
