@@ -172,6 +172,7 @@ fn an_unused_flag_that_leaves_the_result_true_is_accepted() {
     assert_errors(&[
         ("--postgres-pool-size=2 --etcd-timeout=1s --waiter-limit=off", ""),
         ("--otlp-endpoint= --otlp-sample=0.5", ""),
+        ("partition --part=etcd-member --ttl=10s --restart-delay=10s", ""),
         ("oversell --embed= --postgres-url=", ""),
         ("oversell --lock=postgres-row --embed=postgres", ""),
         ("oversell --lock=postgres-row --latency=redis=1ms,postgres=1ms", ""),

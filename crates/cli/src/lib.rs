@@ -166,7 +166,7 @@ impl Cli {
         cli.config.holds_format = HoldsFormat::from_matches(&matches);
         if let Some(Command::Scenario(scenario)) = &mut cli.command {
             flag_names::apply(scenario, &matches);
-            scenario.fit_retry_defaults(&matches);
+            scenario.fit_defaults(&matches);
         }
         cli.config.advise.lab_flags = flag_checks::check(&cli, &command, &matches)?;
         Ok((cli, matches))

@@ -42,7 +42,8 @@ pub struct PartitionArgs {
     pub ttl: Duration,
 
     /// How long a Redlock node refuses to grant locks after it loses its data.
-    /// This delay must be at least as long as --ttl, and at most 30s. Use 0 for no delay
+    /// This delay must be at least as long as --ttl, and at most 30s. Use 0 for no delay. The
+    /// default is at least --ttl
     #[arg(long, default_value = "3s", value_parser = short_delay)]
     pub restart_delay: Duration,
 

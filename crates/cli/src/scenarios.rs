@@ -102,12 +102,12 @@ impl Scenario {
         let command = Self::augment_subcommands(Command::new("locklab").no_binary_name(true));
         let matches = command.try_get_matches_from(args).map_err(|error| error.to_string())?;
         let mut scenario = Self::from_arg_matches(&matches).map_err(|error| error.to_string())?;
-        scenario.fit_retry_defaults(&matches);
+        scenario.fit_defaults(&matches);
         Ok(scenario)
     }
 
-    /// Moves the defaults of retry flags out of the way of the typed ones, which they would cut.
-    pub(super) fn fit_retry_defaults(&mut self, matches: &ArgMatches) {
+    /// Moves defaults out of the way of typed flags, which they would cut or contradict.
+    pub(super) fn fit_defaults(&mut self, matches: &ArgMatches) {
         let Some((_, own)) = matches.subcommand() else { return };
         if let Self::Retry(RetryArgs { base, cap, .. })
         | Self::Compare(CompareArgs { base, cap, .. }) = self
@@ -124,6 +124,9 @@ impl Scenario {
             }
             Self::Compare(args) if is_typed(own, "wait") && !is_typed(own, "retry") => {
                 args.retry.retain(|policy| *policy != RetryPolicy::None);
+            }
+            Self::Partition(args) if !is_typed(own, "restart_delay") => {
+                args.restart_delay = args.restart_delay.max(args.ttl);
             }
             _ => {}
         }

@@ -207,7 +207,7 @@ async fn clock_jump_gives_two_holders() {
 /// that `flags` select.
 async fn assert_minority_is_tolerated(flags: &[&str], claim: &str, states: &[&str]) {
     // A lease must outlast an election.
-    let common = ["--purchases=12", "--ttl=10s", "--restart-delay=10s"];
+    let common = ["--purchases=12", "--ttl=10s"];
     let part = &expected_report(&[flags, &common].concat()).await;
     for state in states {
         for subject in ["the connected server", "the leader"] {

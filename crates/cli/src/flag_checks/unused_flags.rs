@@ -7,7 +7,7 @@
 
 use clap::Arg;
 
-use super::workload::Workload;
+use super::{is_typed, workload::Workload};
 use crate::{Embed, PartName, RedisMode, scenarios::uses_external_backends, waits_on_connection};
 use locklab_shop::{
     strategy::{
@@ -227,6 +227,8 @@ fn of_own(id: &str, run: &Workload<'_>) -> Option<&'static str> {
         ("partition", "purchases" | "concurrency") => {
             (!has_part(&[Minority, Majority, EtcdMember, ZookeeperServer])).then_some(NO_PART)
         }
+        // It must be at least the TTL, so the two are given together.
+        ("partition", "restart_delay") if is_typed(run.matches, "ttl") => None,
         ("partition", "via" | "restart_delay") => (!run.uses(Backend::Redlock)).then_some(NO_PART),
         ("partition", "ttl") => {
             run.values("parts").all(|it: PartName| it == Ghost).then_some(NO_PART)
