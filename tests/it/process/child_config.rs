@@ -127,15 +127,22 @@ async fn buyer_processes_inherit_the_configuration() {
             && (!is_address || ["redis-url", "allowed-hosts"].contains(flag))
     };
     let inherited: Vec<_> = inherited.into_iter().filter(is_used).collect();
-    // A scenario refuses this flag, because it sends no traces itself.
-    let (traces, flags): (Vec<_>, Vec<_>) =
-        inherited.iter().copied().partition(|(flag, _)| *flag == "otlp-endpoint");
-    let flags: Vec<String> =
-        flags.iter().map(|(flag, value)| format!("--{flag}={value}")).collect();
-    let race = ["oversell", "--processes=2", "--concurrency=2", "--delay=20s", "--quiet"];
-    let flags: Vec<&str> = race.into_iter().chain(flags.iter().map(String::as_str)).collect();
-    let mut parent = command(&flags);
-    parent.env("LOCKLAB_OTLP_ENDPOINT", traces[0].1);
+    let line = Cli::command_line();
+    let variable_of = |flag| {
+        let argument = line.get_arguments().find(|it| it.get_long() == Some(flag));
+        argument.unwrap().get_env().unwrap()
+    };
+    // The race uses only these. It would refuse the others as flags.
+    let typed = "redis-url redis-prefix redis-mode redis-pool-size command-timeout latency history \
+                 log log-format";
+    let mut parent =
+        command(&["oversell", "--processes=2", "--concurrency=2", "--delay=20s", "--quiet"]);
+    for &(flag, value) in &inherited {
+        match typed.split(' ').any(|it| it == flag) {
+            true => parent.arg(format!("--{flag}={value}")),
+            false => parent.env(variable_of(flag), value),
+        };
+    }
     let mut parent = parent.stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();
     let mut buyers = Vec::new();
     until("both processes of buyers run", async || {
@@ -143,7 +150,6 @@ async fn buyer_processes_inherit_the_configuration() {
         buyers.len() == 2
     })
     .await;
-    let line = Cli::command_line();
     for buyer in &buyers {
         let arguments = words(buyer, "cmdline");
         let variables = words(buyer, "environ");
@@ -153,8 +159,7 @@ async fn buyer_processes_inherit_the_configuration() {
             |it: &String| it.starts_with("REDIS_URL=redis://127.0.0.1:") && !it.ends_with(&url);
         assert!(variables.iter().any(relayed), "{variables:?}");
         for (flag, value) in inherited.iter().copied().filter(|(flag, _)| *flag != "redis-url") {
-            let argument = line.get_arguments().find(|it| it.get_long() == Some(flag)).unwrap();
-            let variable = format!("{}={value}", argument.get_env().unwrap().display());
+            let variable = format!("{}={value}", variable_of(flag).display());
             assert!(variables.contains(&variable), "{variable}: {variables:?}");
         }
     }

@@ -302,7 +302,7 @@ async fn the_flags_of_each_library_are_all_used() {
     let page = read("docs/capacity.md");
     let rows = page.lines().filter_map(|row| row.split_once(" | `--retry=")?.1.split_once('`'));
     let rows = Vec::from_iter(rows.map(|(flags, _)| format!("--retry={flags}")));
-    assert_eq!(rows.len(), 13);
+    assert_eq!(rows.len(), 14);
     for flags in rows {
         let line =
             format!("compare --lock=safe --rate=20 --duration=50ms --runs=1 --quiet {flags}");

@@ -88,8 +88,9 @@ async fn every_anomaly_is_shown_beside_its_controls() {
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn redis_anomalies_differ_from_their_controls() {
-    let closed_port = ["--redis-url", "redis://127.0.0.1:1"];
-    let (code, report) = anomaly(&[&ON_REDIS[..], &closed_port].concat()).await;
+    let mut command = anomaly_command(&[&ON_REDIS[..], &["--json"]].concat());
+    command.env("REDIS_URL", "redis://127.0.0.1:1");
+    let (code, report) = read(&output(command).await);
     assert_eq!(code, 0, "{report:#}");
     let values = |part: usize, field: &str| -> Vec<Value> {
         list(&report["parts"][part], "evidence").iter().map(|case| case[field].clone()).collect()

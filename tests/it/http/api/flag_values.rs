@@ -32,8 +32,9 @@ fn untidy_number(flag: &Arg) -> Option<[String; 2]> {
         return Some([format!(" +{number}\n"), format!("{number}e0")]);
     }
     let number = default.filter(|it| it.starts_with(|c: char| c.is_ascii_digit()));
-    let number = number.unwrap_or("1000");
-    let is_number = has_type(TypeId::of::<f64>()) || has_type(TypeId::of::<Duration>());
+    let is_duration = has_type(TypeId::of::<Duration>());
+    let number = number.unwrap_or(if is_duration { "1s" } else { "1000" });
+    let is_number = is_duration || has_type(TypeId::of::<f64>());
     is_number.then(|| [format!("+{number}"), format!(" {number}\r")])
 }
 
