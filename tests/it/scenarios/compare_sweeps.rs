@@ -233,12 +233,12 @@ async fn products_alone_keep_the_plain_report() {
 
 #[tokio::test]
 async fn custom_lock_without_notifications_waits_with_jitter() {
-    let flags = ["--lock=opaque", "--rate=100", "--work=20ms", "--duration=100ms"];
+    let flags = ["--lock=opaque", "--concurrency=2,4", "--work=20ms", "--duration=100ms"];
     let output =
         output(command_of(&example("broken_locks"), &[&COMPARE, &flags[..]].concat())).await;
-    assert!(text(&output.stderr).starts_with("locklab: 1 run will take about 1 s"), "{output:?}");
+    assert!(text(&output.stderr).starts_with("locklab: 2 runs will take about 1 s"), "{output:?}");
     let printed = text(&output.stdout);
-    assert!(printed.contains("\n  opaque    jitter   100 "), "{printed}");
+    assert!(printed.contains("\n  opaque    jitter        4 "), "{printed}");
     assert!(printed.lines().all(|line| line.chars().count() <= 80), "{printed}");
 }
 

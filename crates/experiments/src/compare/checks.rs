@@ -98,7 +98,7 @@ pub fn judge(part: &mut Part, lock: StrategyKey, load: &Load, samples: &[&Sample
         samples.iter().map(|it| load.race(it.cell).no_contention_reason()).min().flatten();
     let is_uncontended = samples.iter().all(|it| it.traffic.contended == Some(0));
     let is_untested = load.rate.is_some() && is_uncontended;
-    if is_untested {
+    if is_untested && is_clean {
         observed += ". No purchase found the lock held. To test the lock, raise --rate or --work";
     }
     match guarantee {

@@ -55,7 +55,8 @@ pub fn note(cells: &[Cell], load: &Load) -> Option<String> {
         RetryPolicy::Fixed => {
             format!("polled every {}", duration::format(load.race(*cell).patience.base))
         }
-        policy => format!("ran with retry={}, although most libraries poll", policy.name()),
+        RetryPolicy::Notify => "ran with retry=notify, although most libraries poll".to_owned(),
+        _ => return None,
     };
     Some(format!(
         "Redis locks {waited}. For the flags of your library, see docs/capacity.md#your-library."
