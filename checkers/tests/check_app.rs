@@ -30,6 +30,7 @@ mod run_counts;
 mod safety;
 mod search;
 mod secrets;
+mod single_setup;
 mod source_lines;
 mod suites;
 mod sweeps;

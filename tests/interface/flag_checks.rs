@@ -64,7 +64,7 @@ const USED: [(&str, &[&str]); 22] = [
         junit no-isolate once only patience rate require ttl"]),
     ("check-app", &[REPORT, "log log-format workers accept allow allow-port budget db db-server \
         details every-pair example files idempotent ignore init invariant isolate jobs junit \
-        lockstep no-hooks no-isolate only patience prepare record record-port redis-port replay \
+        lockstep no-hooks no-isolate only overlay patience prepare record record-port redis-port replay \
         require save-runs serve setup shard strict stub-reply time worker"]),
 ];
 

@@ -14,7 +14,7 @@
 //! - Whatever a pass has not seen is a *gap*, which the report names.
 //! - Only a row of `judge/tolerances.rs` forgives a difference. The report counts the schedules that
 //!   needed an *excuse*, but not those with a difference that most correct programs have.
-//! - No operation runs until the setup has used the test database.
+//! - The setup runs at most once, and no operation runs until it has used the test database.
 
 mod diagnosis;
 mod judge;

@@ -130,7 +130,7 @@ async fn a_folder_that_another_program_creates_and_uses_stays() {
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
-async fn an_unrelated_error_leaves_the_first_result() {
+async fn an_error_repeats_neither_the_setup_nor_the_client() {
     scenario("unrelated_error").await;
 }
 
@@ -139,13 +139,6 @@ async fn an_unrelated_error_leaves_the_first_result() {
 #[cfg(feature = "slow-tests")]
 async fn a_request_that_only_the_overlay_allows_is_checked() {
     scenario("silent_mount_error").await;
-}
-
-#[tokio::test]
-#[ignore = "slow"]
-#[cfg(feature = "slow-tests")]
-async fn a_file_that_appears_during_the_first_attempt_stays() {
-    scenario("file_added_during_first_attempt").await;
 }
 
 #[tokio::test]
@@ -186,22 +179,8 @@ async fn a_restore_follows_no_link_in_a_parent() {
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
-async fn a_setup_that_failed_halfway_gets_its_backup_back() {
-    scenario("backup_of_setup").await;
-}
-
-#[tokio::test]
-#[ignore = "slow"]
-#[cfg(feature = "slow-tests")]
-async fn a_missing_folder_leaves_the_runs_in_the_real_project() {
-    scenario("absent_folder_without_overlay").await;
-}
-
-#[tokio::test]
-#[ignore = "slow"]
-#[cfg(feature = "slow-tests")]
-async fn an_incremental_build_finds_its_output_in_the_overlay() {
-    scenario("incremental_build").await;
+async fn an_absent_parent_stays_absent() {
+    scenario("absent_parent").await;
 }
 
 #[tokio::test]

@@ -39,6 +39,8 @@ const CASES: &[(&str, &str, &str)] = &[
     ("record = 'a'\njobs = 'auto'", "--serve a --files a", "jobs"),
     ("record = 'a'", "--serve a --replay twice --budget 1", "--replay"),
     (PAY, "--no-isolate --allow-port 1", "--allow-port"),
+    (PAY, "--files a --overlay", ""),
+    ("overlay = true\noperations.a.run = 'a'", "--overlay", "--overlay overlay"),
     (PAY, "--require no-ttl", ""),
     (
         "require = ['no-ttl']\noperations.a.run = 'a'",

@@ -99,6 +99,9 @@ fn project_key(name: &str) -> &'static str {
             "The command of the client for `--record`. If the file has no operation, Locklab records without that flag."
         }
         "files" => "A list, as `--files`.",
+        "overlay" => {
+            "`true` has the effect of `--overlay`. `false` rules out an [overlay](check-app-files.md#the-overlay)."
+        }
         "ignore" => "A list, as `--ignore`.",
         "invariants" => "A list, as `--invariant`.",
         "stub-replies" => "A list, as `--stub-reply`.",

@@ -4,8 +4,6 @@
 use std::{
     cell::Cell,
     io::{self, IsTerminal},
-    mem,
-    os::fd::AsFd,
 };
 
 use tokio::net::TcpListener;
@@ -25,10 +23,7 @@ use crate::{
         results::{check_result::CheckResult, finding::Finding},
         search::{pairs::Check, saved_runs::SavedCheck},
         testbed::{
-            context::Context,
-            database::external::ExternalServer,
-            files::{Files, Task},
-            public_port,
+            context::Context, database::external::ExternalServer, files::Files, public_port,
         },
     },
     engine::{
@@ -60,6 +55,9 @@ pub(super) async fn with_outside_servers(
         context.redis_router.listen(&mut forwarders, port).await?;
     }
     context.files = Files::open(project)?.into();
+    if let Some(notice) = context.files.borrow().overlay_notice() {
+        context.notify(&notice);
+    }
     let mut listeners = Vec::new();
     if let Some(recording) = &project.recording {
         let (address, bound) = public_port::open(recording.port).await?;
@@ -69,7 +67,7 @@ pub(super) async fn with_outside_servers(
     if let Some(url) = &project.db_server {
         context.external = Some(ExternalServer::connect(url).await?);
     }
-    let check = Box::pin(attempt_layouts(&context, stop, listener, &listeners));
+    let check = Box::pin(run(&context, stop, listener, listeners));
     let report = reap_after(unless_refused(context.external.as_ref(), check)).await;
     // Only now is every daemon of the commands dead, so none can reach the real folders.
     let report = context.files.borrow_mut().close(report);
@@ -97,90 +95,14 @@ async fn unless_refused(
     }
 }
 
-/// The result of one attempt at the check.
-struct AttemptResult {
-    report: AppReport,
-    /// What `--accept` has yet to write, because a second attempt may replace this one.
-    unsaved_entries: NewEntries,
-}
-
-/// Makes a second attempt if the layout of `files` may have caused a failure.
-async fn attempt_layouts(
-    context: &Context<'_>,
-    stop: &CancellationToken,
-    listener: &Listener<'_>,
-    public: &[TcpListener],
-) -> Fallible<AppReport> {
-    if let Some(notice) = context.files.borrow_mut().begin_first_attempt() {
-        context.notify(&notice);
-    }
-    let mut outcome = attempt_until_done(context, stop, listener, public).await;
-    let notice = (!stop.is_cancelled()).then(|| context.files.borrow_mut().begin_second_attempt());
-    let start_over = async |notice: &str| {
-        context.notify(notice);
-        context.stop_clock();
-        context.progress("Starting the database");
-        context.set_status(String::new());
-        attempt_until_done(context, stop, listener, public).await
-    };
-    if let Some(notice) = notice.flatten() {
-        let mut second = start_over(&notice).await;
-        if second.is_err() && !stop.is_cancelled() && context.files.borrow_mut().show_new_paths()? {
-            second = start_over("Trying again with the files that the first attempt has added.")
-                .await
-                .or(second);
-        }
-        if context.files.borrow_mut().end_second_attempt()? {
-            outcome = second;
-        } else if !stop.is_cancelled() {
-            context.notify("The overlay did not help, so the result is that of the first attempt.");
-        }
-    }
-    let AttemptResult { report, unsaved_entries } = outcome?;
-    accepted::add(&unsaved_entries).map_err(Inconclusive::new)?;
-    Ok(report)
-}
-
-/// Starts over, once at most, if the undo log turns out not to suffice.
-async fn attempt_until_done(
-    context: &Context<'_>,
-    stop: &CancellationToken,
-    listener: &Listener<'_>,
-    public: &[TcpListener],
-) -> Fallible<AttemptResult> {
-    loop {
-        let had_undo_log = context.copy_reason().is_none();
-        let listeners = public.iter().map(duplicate).collect::<io::Result<_>>()?;
-        let outcome = attempt(context, stop, listener, listeners).await;
-        let Some(reason) = context.copy_reason().filter(|_| had_undo_log) else {
-            return noted(context, Task::Runs, outcome);
-        };
-        context.notify(&format!(
-            "Starting over, with a fresh copy of the database for each run: {reason}."
-        ));
-        context.files.borrow_mut().forget_outcomes();
-    }
-}
-
-/// Counts the result of a task towards the choice of a layout.
-fn noted<T>(context: &Context<'_>, task: Task, result: Fallible<T>) -> Fallible<T> {
-    let may_go_on = context.files.borrow_mut().note_outcome(task, result.is_ok());
-    result.and_then(|value| may_go_on.map(|()| value))
-}
-
-fn duplicate(listener: &TcpListener) -> io::Result<TcpListener> {
-    TcpListener::from_std(listener.as_fd().try_clone_to_owned()?.into())
-}
-
 /// `public` are the listeners at the address of a recording.
-async fn attempt(
+async fn run(
     context: &Context<'_>,
     stop: &CancellationToken,
     listener: &Listener<'_>,
     public: Vec<TcpListener>,
-) -> Fallible<AttemptResult> {
-    let started = unless_stopped(stop, Box::pin(Check::start(context))).await;
-    let mut check = noted(context, Task::Startup, started)?;
+) -> Fallible<AppReport> {
+    let mut check = unless_stopped(stop, Box::pin(Check::start(context))).await?;
     let testbeds = check.runners.iter().map(|runner| &runner.testbed);
     let upstreams = testbeds.map(|testbed| {
         (testbed.gate().clone(), Slot::OPERATIONS.map(|slot| testbed.addresses[&slot].app))
@@ -191,16 +113,22 @@ async fn attempt(
     {
         unless_stopped(stop, Box::pin(check.record(settings, &mut relay, address))).await?;
     }
-    let mut outcome = search(&mut check, stop, listener).await?;
-    while wants_another_check(&check, &outcome.report, stop, listener).await {
+    let had_undo_log = context.copy_reason().is_none();
+    let mut searched = search(&mut check, stop, listener).await;
+    if had_undo_log && context.copy_reason().is_some() {
+        check = unless_stopped(stop, Box::pin(check.start_over())).await?;
+        searched = search(&mut check, stop, listener).await;
+    }
+    let mut report = searched?;
+    while wants_another_check(&check, &report, stop, listener).await {
         match unless_stopped(stop, Box::pin(check.repeat_failed_pairs())).await {
-            Ok(()) => outcome = search(&mut check, stop, listener).await?,
+            Ok(()) => report = search(&mut check, stop, listener).await?,
             Err(Inconclusive { reason, .. }) => {
                 context.notify(&format!("The findings were not checked again: {reason}"));
             }
         }
     }
-    Ok(outcome)
+    Ok(report)
 }
 
 /// A recording by hand is not lost with its report: the user may fix the code, and check the
@@ -233,7 +161,7 @@ async fn search(
     check: &mut Check<'_>,
     stop: &CancellationToken,
     listener: &Listener<'_>,
-) -> Fallible<AttemptResult> {
+) -> Fallible<AppReport> {
     let context = check.context;
     let had_undo_log = context.copy_reason().is_none();
     let is_first = Cell::new(true);
@@ -260,15 +188,9 @@ async fn search(
             .err()
             .unwrap_or_else(|| Inconclusive::new("no pair was checked".to_owned())));
     }
-    context.files.borrow_mut().note_outcome(Task::Runs, searched.is_ok())?;
-    let is_final = !context.files.borrow().needs_second_attempt();
     if searched.is_ok() {
         context.off_the_clock(Box::pin(check.check_locks(stop))).await;
-        let preview = |result: &CheckResult<'_>| {
-            if is_final {
-                (listener.preview)(&AppReport::of(result));
-            }
-        };
+        let preview = |result: &CheckResult<'_>| (listener.preview)(&AppReport::of(result));
         // The verdict stands, even if the user does not wait for its diagnosis.
         if let Err(Inconclusive { reason, .. }) =
             unless_stopped(stop, Box::pin(check.follow_up(&preview))).await
@@ -277,16 +199,13 @@ async fn search(
         }
         check.abandon_fixes();
     }
-    let mut unsaved_entries = new_entries(&check.result);
-    if is_final {
-        accepted::add(&mem::take(&mut unsaved_entries)).map_err(Inconclusive::new)?;
-    }
+    accept(&check.result).map_err(Inconclusive::new)?;
     if let Some(path) = &context.project.runs_file {
         let catalog = check.runners[0].testbed.gate().borrow().catalog.as_deref().cloned();
         let requests = check.saved_requests.clone();
         SavedCheck::of(check.result(), catalog.unwrap_or_default(), requests).write(path)?;
     }
-    Ok(AttemptResult { report: AppReport::of(check.result()), unsaved_entries })
+    Ok(AppReport::of(check.result()))
 }
 
 /// Adds what `--accept` has accepted to their file.

@@ -84,9 +84,13 @@ pub struct CheckAppArgs {
     #[arg(long, value_name = "FOLDERS", value_delimiter = ',', value_hint = ValueHint::DirPath)]
     pub(crate) files: Vec<PathBuf>,
 
+    /// Run your commands in a copy-on-write view of the project, in which they can remove a folder of
+    /// --files, or rename a file into it
+    #[arg(long)]
+    pub(crate) overlay: bool,
+
     /// A shell command that creates the tables and the seed data, such as one unit of a product. It
-    /// may take 10 minutes, or --patience if that is longer. It may run twice or more, and nothing
-    /// outside the project is protected from it
+    /// may take 10 minutes, or --patience if that is longer. It runs once in a check
     #[arg(long, value_name = "CMD")]
     #[arg(value_hint = ValueHint::CommandString)]
     pub(crate) setup: Option<OsString>,

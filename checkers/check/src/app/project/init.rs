@@ -29,8 +29,6 @@ const DETECTORS: [fn(&Folder) -> Option<Backend>; 6] =
 const DEPTH_MAX: usize = 2;
 const REDIS_REMARK: &str =
     "Connect to REDIS_URL, and listen on PORT. If the address of Redis is fixed, set `redis-port`.";
-const SETUP_LIMIT: &str =
-    "# It may run twice or more, and nothing outside the project is protected from it.";
 const OPERATIONS: &str = r#"
 # `locklab check-app --record` needs no operation. Without that flag, it checks these against each other.
 [operations.checkout]
@@ -127,7 +125,7 @@ fn file_text(backend: &Backend, migrator: &Backend, db: DatabaseKind) -> String 
     let remarks: String = backend.remarks.iter().map(|remark| format!("# {remark}\n")).collect();
     let data = if db.is_sql() {
         format!(
-            "# Creates the tables and the seed data, such as the last unit of a product.\n{SETUP_LIMIT}\n{}\n\
+            "# Creates the tables and the seed data, such as the last unit of a product.\n{}\n\
              # Reuses the seed until one of these files changes. List every file that the setup reads.\n\
              # setup-inputs = [{}]\n{}",
             key("setup", migrator, setup.as_ref(), "./migrate-and-seed.sh"),
@@ -137,7 +135,7 @@ fn file_text(backend: &Backend, migrator: &Backend, db: DatabaseKind) -> String 
     } else {
         format!(
             "# Makes Locklab's Redis answer at this port of localhost.\n# redis-port = 6379\n\n\
-             # Creates the seed data, such as the last unit of a product.\n{SETUP_LIMIT}\n{}\n",
+             # Creates the seed data, such as the last unit of a product.\n{}\n",
             key("setup", migrator, setup.as_ref(), "./seed.sh"),
         )
     };

@@ -71,10 +71,10 @@ pub struct Project {
     pub(crate) worker: Option<OsString>,
     /// Those of a recording are known only once it has ended.
     operations: OnceLock<Vec<Operation>>,
-    /// Those of a second recording, with another layout of `files`.
-    second_operations: OnceLock<Vec<Operation>>,
     pub(crate) recording: Option<RecordingSettings>,
     pub(crate) files: Vec<PathBuf>,
+    /// `None` if the user has not chosen.
+    pub(crate) overlay: Option<bool>,
     pub(crate) ignore: Vec<String>,
     pub(crate) invariants: Vec<String>,
     pub(crate) stub_replies: Arc<[StubReply]>,
@@ -200,8 +200,8 @@ impl Project {
             serve,
             worker: command(&args.worker, file.worker),
             operations: if recording.is_some() { OnceLock::new() } else { operations.into() },
-            second_operations: OnceLock::new(),
             files,
+            overlay: args.overlay.then_some(true).or(file.overlay),
             ignore: [&file.ignore[..], &args.ignore].concat(),
             invariants,
             stub_replies: args.stub_reply.iter().cloned().chain(replies).collect(),
@@ -236,15 +236,12 @@ impl Project {
     }
 
     pub(crate) fn operations(&self) -> &[Operation] {
-        self.second_operations.get().or(self.operations.get()).map_or(&[], Vec::as_slice)
+        self.operations.get().map_or(&[], Vec::as_slice)
     }
 
     /// Makes the recorded requests the operations.
     pub(crate) fn set_operations(&self, operations: Vec<Operation>) -> &[Operation] {
-        match self.operations.get() {
-            None => self.operations.get_or_init(|| operations),
-            Some(_) => self.second_operations.get_or_init(|| operations),
-        }
+        self.operations.get_or_init(|| operations)
     }
 
     /// Whether a person makes the recording, and so must see its notices.

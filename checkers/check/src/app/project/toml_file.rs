@@ -48,6 +48,7 @@ pub(crate) struct ProjectFile {
     pub worker: Option<String>,
     pub record: Option<String>,
     pub files: Vec<PathBuf>,
+    pub overlay: Option<bool>,
     pub ignore: Vec<String>,
     pub invariants: Vec<String>,
     pub stub_replies: Vec<Parsed<StubReply>>,

@@ -45,6 +45,11 @@ fn rules(args: &CheckAppArgs, project: &Project) -> Vec<String> {
             obstacle.is_some(),
             &format!("{}, so the setup runs in every check", obstacle.unwrap_or_default()),
         ),
+        (
+            "--overlay overlay",
+            project.files.is_empty() || project.isolation == Isolation::Off,
+            "without both `files` and isolation",
+        ),
         ("--jobs jobs", project.has_capped_jobs, "with `files`, which allows only one job"),
         (
             "success",

@@ -34,7 +34,7 @@ use crate::{
             selection::{Observed, Selection},
         },
         run::runner::Runner,
-        testbed::{commands::announcing_refusals, files::Task, servers::Testbed},
+        testbed::{commands::announcing_refusals, servers::Testbed},
         waits,
     },
     engine::{
@@ -113,7 +113,6 @@ pub(crate) async fn record(
         .files
         .borrow_mut()
         .check_outputs(recorder.queue.clients.processes().iter().map(Process::output))?;
-    context.files.borrow_mut().note_outcome(Task::Runs, true)?;
     // Without a request to check, the report follows at once.
     if let Some(failure) = failure.as_ref().filter(|_| !recorder.selection.selected.is_empty()) {
         context.notify(&format!("The recording is incomplete: {failure}"));
@@ -297,12 +296,6 @@ impl Recorder<'_, '_> {
             let mut files = self.testbed.context.files.borrow_mut();
             let bodies = observed.run.exchanges.iter().map(|it| String::from_utf8_lossy(&it.body));
             files.check_outputs(bodies.chain([self.latest_output().into()]))?;
-        }
-        // The application may log the cause elsewhere. Unlike a person, a client can just run again.
-        if self.settings.client.is_some() && !self.testbed.context.project.files.is_empty() {
-            let task = Task::Request(self.selection.routes.of(&observed.request, &[]));
-            let mut files = self.testbed.context.files.borrow_mut();
-            files.note_outcome(task, observed.request.status < 500)?;
         }
         self.has_written |= observed.writes;
         if !has_ended {

@@ -20,7 +20,6 @@ use crate::{
             status::Status,
             turns::{Turn, Turns},
         },
-        testbed::files::Task,
         waits,
     },
     engine::inconclusive::{Fallible, Inconclusive, inconclusive},
@@ -51,8 +50,6 @@ impl<'j, 'a> Job<'j, 'a> {
             let started = Instant::now();
             let had_undo_log = context.copy_reason().is_none();
             let taken = self.take_turn_with_profile(&mut turn).await;
-            let task = Task::Pair(turn.operations.name());
-            context.files.borrow_mut().note_outcome(task, taken.is_ok())?;
             let remaining = match taken {
                 Ok(remaining) => remaining,
                 Err(error) => {

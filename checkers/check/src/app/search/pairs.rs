@@ -84,6 +84,25 @@ impl<'a> Check<'a> {
             runners.push(Runner::new(Testbed::start(context, seed).await?));
         }
 
+        Self::with(context, runners, timestamp).await
+    }
+
+    /// Forgets every run, because the undo log has turned out not to suffice.
+    pub(crate) async fn start_over(self) -> Fallible<Self> {
+        let runners = self.runners.into_iter().map(|runner| Runner::new(runner.testbed));
+        Self::with(self.context, runners.collect(), self.result.timestamp).await
+    }
+
+    async fn with(
+        context: &'a Context<'a>,
+        mut runners: Vec<Runner<'a>>,
+        timestamp: String,
+    ) -> Fallible<Self> {
+        for runner in &mut runners {
+            if runner.testbed.needs_copies() {
+                Box::pin(runner.testbed.switch_to_copies()).await?;
+            }
+        }
         let result = CheckResult {
             project: context.project,
             pairs: Vec::new(),

@@ -177,6 +177,12 @@ impl Commands<'_> {
                 .or(lookup)
                 .map(|it| format!("\n{it}.")),
         );
+        // Only an overlay has a temporary folder of its own.
+        let has_mounts = isolation::is_active() && self.temp_folder.is_none();
+        if has_mounts && !self.project.files.is_empty() {
+            text += "\nEach folder of `files` is a mount point. If your code removes one, or renames \
+                a file into it, set `overlay = true` in locklab.toml, or pass --overlay.";
+        }
         text.extend(programs.iter().map(|(name, process)| self.output(name, process, 0)));
         Inconclusive::new(text)
     }

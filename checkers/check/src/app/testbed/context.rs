@@ -102,18 +102,14 @@ impl<'a> Context<'a> {
         (self.progress)(format!("{}{}", self.step.borrow(), self.status.borrow()));
     }
 
-    /// Starts the time of `--time`, unless an earlier attempt at the check has.
+    /// Starts the time of `--time`, unless the check has started over.
     pub(crate) fn start_clock(&self) {
         self.deadline
             .set(self.deadline.get().or_else(|| Some(Instant::now() + self.project.time?)));
     }
 
-    pub(crate) fn stop_clock(&self) {
-        self.deadline.take();
-    }
-
     pub(crate) fn restart_clock(&self) {
-        self.stop_clock();
+        self.deadline.take();
         self.start_clock();
     }
 
@@ -150,7 +146,7 @@ impl<'a> Context<'a> {
         self.copy_reason.borrow().clone()
     }
 
-    /// Ends this attempt at the check. The next one restores from a copy, unless there is a recording,
+    /// Makes the check start over, and restore from a copy, unless there is a recording,
     /// whose checkpoints need the undo log.
     pub(crate) fn require_copy<T>(&self, reason: impl Into<String>) -> Fallible<T> {
         let reason = reason.into();

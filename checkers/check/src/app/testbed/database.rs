@@ -1,6 +1,7 @@
 //! Locklab's own connection to the test database: what a run has changed, how to undo that,
 //! and which sessions wait for a lock.
 
+pub(crate) mod backup;
 mod connection;
 mod driver;
 pub(crate) mod external;

@@ -5,24 +5,20 @@
 
 #[cfg(target_os = "linux")]
 mod archive;
-mod attempts;
 mod chunks;
 mod disk;
 mod folder;
 mod in_place;
 mod inventory;
-mod layout;
 mod messages;
 #[cfg(target_os = "linux")]
 mod mounted;
 mod moved_files;
-mod outcomes;
 #[cfg_attr(not(target_os = "linux"), path = "files/no_overlay.rs")]
 mod overlay;
+mod overlay_choice;
 mod recovery;
 mod rescue;
-#[cfg(target_os = "linux")]
-mod rollback;
 mod scope;
 mod setup;
 mod tree;
@@ -41,9 +37,8 @@ use std::{
     time::SystemTime,
 };
 
-pub(crate) use self::outcomes::Task;
 use self::{
-    attempts::Attempt, folder::Folder, in_place::InPlaceFolder, layout::Layout, overlay::Overlay,
+    folder::Folder, in_place::InPlaceFolder, overlay::Overlay, overlay_choice::OverlayChoice,
     scope::Scope, tree::Listing, workspace::Workspace,
 };
 use crate::{
@@ -66,15 +61,8 @@ pub(crate) struct Files {
     /// After a failure, no further run may begin.
     failure: Option<String>,
     scope: Rc<Scope>,
-    layout: Layout,
-    /// `None` without isolation, which has only one layout.
-    layout_file: Option<PathBuf>,
+    choice: OverlayChoice,
     overlay: Option<Overlay>,
-    attempt: Attempt,
-    /// Whether an overlay shows the paths that appeared during the first attempt.
-    shows_new_paths: bool,
-    /// Whether the last setup has failed while a folder was missing.
-    setup_lacked_folder: bool,
     recorded_since: Option<SystemTime>,
 }
 
@@ -106,8 +94,7 @@ impl Files {
             // They close in reverse, because the first may have created the parent of the others.
             files.folders.insert(0, (PathBuf::clone(name), folder));
         }
-        let commands = settings.setup.iter().chain(&settings.serve).map(AsRef::as_ref);
-        files.layout_file = isolation::is_active().then(|| Layout::file(&files.scope, commands));
+        files.choice = OverlayChoice::of(settings, &files.scope);
         Ok(files)
     }
 

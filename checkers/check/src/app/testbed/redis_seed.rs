@@ -182,6 +182,16 @@ impl RedisSeed {
         Ok(())
     }
 
+    /// `None` before Redis 7, which has no functions.
+    pub(super) async fn dump_functions(&mut self) -> Option<Vec<u8>> {
+        cmd("FUNCTION").arg("DUMP").query_async(&mut self.connection).await.ok()
+    }
+
+    pub(super) async fn load_functions(&mut self, dump: Option<&[u8]>) -> Fallible<()> {
+        let Some(dump) = dump else { return Ok(()) };
+        Ok(cmd("FUNCTION").arg("RESTORE").arg(dump).exec_async(&mut self.connection).await?)
+    }
+
     /// Makes these keys the seed, and the present contents.
     pub(super) async fn load(&mut self, dump: &RedisDump) -> Fallible<()> {
         if let Some(strays) = &mut self.stray_keys {

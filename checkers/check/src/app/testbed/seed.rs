@@ -14,7 +14,10 @@ use crate::{
     app::{
         project::settings::Project,
         testbed::{
-            database::server::{self, Server},
+            database::{
+                backup::Backup,
+                server::{self, Server},
+            },
             environment::{self, Environment},
             redis_dump::RedisDump,
             temp_folder::TempFolder,
@@ -25,12 +28,38 @@ use crate::{
 
 const DATABASE: &str = "database";
 const REDIS: &str = "redis.json";
+const FUNCTIONS: &str = "functions";
 
 pub(crate) struct Seed {
+    /// Has the data of the embedded database, if there is one.
     folder: PathBuf,
+    /// That of the databases on the user's server. Its error matters only once it is needed.
+    backup: Result<Backup, String>,
+    pub(super) redis: RedisContents,
     /// Whether an earlier check made it.
     pub is_reused: bool,
     _temporary: Option<TempFolder>,
+}
+
+#[derive(Default)]
+pub(super) struct RedisContents {
+    pub keys: RedisDump,
+    /// The reply of `FUNCTION DUMP`.
+    pub functions: Option<Vec<u8>>,
+}
+
+impl RedisContents {
+    fn write(&self, folder: &Path) -> io::Result<()> {
+        let mut file = BufWriter::new(File::create(folder.join(REDIS))?);
+        serde_json::to_writer(&mut file, &self.keys)?;
+        file.flush()?;
+        self.functions.iter().try_for_each(|dump| fs::write(folder.join(FUNCTIONS), dump))
+    }
+
+    fn read(folder: &Path) -> io::Result<Self> {
+        let keys = serde_json::from_reader(BufReader::new(File::open(folder.join(REDIS))?))?;
+        Ok(Self { keys, functions: fs::read(folder.join(FUNCTIONS)).ok() })
+    }
 }
 
 /// Where a project's seed is kept between checks.
@@ -42,10 +71,20 @@ pub(crate) struct SeedCache {
 }
 
 impl Seed {
+    pub(super) fn without_server(redis: RedisContents) -> Self {
+        Self {
+            folder: PathBuf::new(),
+            backup: Err("the seed is that of another server".to_owned()),
+            redis,
+            is_reused: false,
+            _temporary: None,
+        }
+    }
+
     /// Stops the server, and saves the seed in the cache or else in a temporary folder.
-    pub(crate) async fn save(
+    pub(super) async fn save(
         server: Server,
-        redis: &RedisDump,
+        redis: RedisContents,
         cache: Option<&SeedCache>,
     ) -> Fallible<Self> {
         let mut builder = tempfile::Builder::new();
@@ -61,20 +100,29 @@ impl Seed {
         };
         let temporary = TempFolder::new(temporary)?;
         server.save(&temporary.path().join(DATABASE)).await?;
-        let mut file = BufWriter::new(File::create(temporary.path().join(REDIS))?);
-        serde_json::to_writer(&mut file, redis)?;
-        file.flush()?;
-        let folder = cache.and_then(|it| it.publish(temporary.path()).ok());
-        let folder = folder.unwrap_or_else(|| temporary.path().to_owned());
-        Ok(Self { folder, is_reused: false, _temporary: Some(temporary) })
+        let published = cache.and_then(|cache| {
+            redis.write(temporary.path()).and_then(|()| cache.publish(temporary.path())).ok()
+        });
+        let folder = published.unwrap_or_else(|| temporary.path().to_owned());
+        Ok(Self { folder, _temporary: Some(temporary), ..Self::without_server(redis) })
     }
 
     pub(crate) fn database(&self) -> PathBuf {
         self.folder.join(DATABASE)
     }
 
-    pub(crate) fn redis(&self) -> Fallible<RedisDump> {
-        Ok(serde_json::from_reader(BufReader::new(File::open(self.folder.join(REDIS))?))?)
+    pub(super) fn set_backup(&mut self, backup: Fallible<Backup>) {
+        self.backup = backup.map_err(|Inconclusive { reason, .. }| reason);
+    }
+
+    pub(super) fn backup(&self) -> Fallible<&Backup> {
+        self.backup.as_ref().map_err(|cause| {
+            Inconclusive::new(format!(
+                "this check needs a copy of what the setup has stored, but the server of \
+                 --db-server could not make one: {cause}. Omit --db-server, and Locklab starts a \
+                 server of its own"
+            ))
+        })
     }
 
     /// Adds the way out of a damaged cache to the reason why a server did not start from it.
@@ -136,7 +184,8 @@ impl SeedCache {
 
     pub(crate) fn find(&self) -> Option<Seed> {
         let folder = self.home.join(&self.key);
-        folder.is_dir().then_some(Seed { folder, is_reused: true, _temporary: None })
+        let redis = RedisContents::read(&folder).ok()?;
+        Some(Seed { folder, is_reused: true, ..Seed::without_server(redis) })
     }
 
     /// Moves a complete seed into place, and removes the project's outdated ones.

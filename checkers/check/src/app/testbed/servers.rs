@@ -2,6 +2,7 @@
 //!
 //! It starts once. Each run then begins with [`Testbed::reset`], and ends with [`Testbed::changes`].
 
+mod copies;
 mod startup;
 
 use std::{
@@ -74,6 +75,8 @@ pub(crate) struct Testbed<'a> {
     pub checkpoints: Checkpoints,
     /// What the folders of `files` hold in the seed.
     pub(super) file_seed: FileSnapshot,
+    /// What they held before the application started.
+    files_after_setup: FileSnapshot,
     /// Whether a run has used it since it was restored.
     is_used: bool,
     pub setup_addresses: Option<Addresses>,
@@ -152,10 +155,14 @@ impl Testbed<'_> {
 
     /// Kills the processes of these slots, and waits until their locks are released.
     pub(crate) async fn stop(&mut self, slots: &[Slot]) -> Fallible<()> {
+        self.kill(slots).await;
+        self.await_disconnects(slots).await
+    }
+
+    async fn kill(&mut self, slots: &[Slot]) {
         let processes = slots.iter().filter_map(|slot| self.processes[*slot].take());
         join_all(processes.map(Process::end)).await;
         self.gate().record_stop(slots);
-        self.await_disconnects(slots).await
     }
 
     /// The next reset starts them again.
@@ -281,6 +288,20 @@ impl Testbed<'_> {
     /// `slots` that have no process must have closed every connection.
     pub(crate) async fn await_disconnects(&mut self, slots: &[Slot]) -> Fallible<()> {
         let deadline = Instant::now() + waits::DISCONNECT;
+        self.await_closed_connections(slots, deadline).await?;
+
+        // The server notices a closed connection only when its statement has ended.
+        let closed = self.gate().take_closed();
+        while !closed.is_empty() && self.stores[0].has_any(&closed).await? {
+            if Instant::now() > deadline {
+                return inconclusive("a statement kept running after its client had disconnected");
+            }
+            time::sleep(waits::FIRST_TICK).await;
+        }
+        Ok(())
+    }
+
+    async fn await_closed_connections(&self, slots: &[Slot], deadline: Instant) -> Fallible<()> {
         let mut changes = self.gate().subscribe();
         let closed = changes.wait_for(|it| {
             slots
@@ -291,15 +312,6 @@ impl Testbed<'_> {
             return inconclusive(
                 "a process outlived the command, and kept its connection. Start servers with --serve",
             );
-        }
-
-        // The server notices a closed connection only when its statement has ended.
-        let closed = self.gate().take_closed();
-        while !closed.is_empty() && self.stores[0].has_any(&closed).await? {
-            if Instant::now() > deadline {
-                return inconclusive("a statement kept running after its client had disconnected");
-            }
-            time::sleep(waits::FIRST_TICK).await;
         }
         Ok(())
     }

@@ -49,11 +49,12 @@ pub(super) struct Queries {
 }
 
 /// A part of a schema's dump.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Definition {
     /// In MySQL, its database if that is not the main one, and its SQL mode.
     pub database: Option<String>,
     pub sql_mode: String,
+    pub is_trigger: bool,
     pub sql: String,
 }
 

@@ -25,9 +25,9 @@ pub(crate) struct ExternalServer {
     /// Where it is reached, also from inside the isolation.
     pub address: SocketAddr,
     pub version: String,
-    dialect: Dialect,
+    pub(super) dialect: Dialect,
     /// Its database is the one that the user named. Nothing is written there.
-    login: Login,
+    pub(super) login: Login,
     pub guard: Arc<DatabaseGuard>,
     _forwarder: JoinSet<()>,
 }
@@ -76,7 +76,7 @@ impl ExternalServer {
         }
     }
 
-    async fn open(&self) -> Fallible<Connection> {
+    pub(super) async fn open(&self) -> Fallible<Connection> {
         let url = self.login.url(self.dialect.into(), self.address, &self.login.database);
         Connection::open(&url, self.dialect).await.map_err(|failure| {
             failure.explain(|error| {
@@ -124,7 +124,7 @@ impl ExternalServer {
     }
 
     /// It is recorded first, so that an interrupted `CREATE DATABASE` is undone too.
-    fn new_name(&self) -> String {
+    pub(crate) fn new_name(&self) -> String {
         let name = format!("locklab_{:016x}", rand::random::<u64>());
         self.guard.own(&name);
         name
@@ -154,7 +154,7 @@ impl ExternalServer {
         }
     }
 
-    async fn drop_one(&self, name: &str) -> Fallible<()> {
+    pub(super) async fn drop_one(&self, name: &str) -> Fallible<()> {
         let sql = match self.dialect {
             Dialect::Postgres => {
                 format!("DROP DATABASE IF EXISTS {} WITH (FORCE)", postgres::identifier(name))

@@ -39,7 +39,7 @@ pub(super) const SETTINGS: [&str; 7] = [
     "--max-allowed-packet=256M",
 ];
 
-const SQL_MODE: &str = "SET sql_mode = 'NO_AUTO_VALUE_ON_ZERO'";
+pub(super) const SQL_MODE: &str = "SET sql_mode = 'NO_AUTO_VALUE_ON_ZERO'";
 const SESSION: &str = "SET sql_mode = 'NO_AUTO_VALUE_ON_ZERO', foreign_key_checks = 0, \
     time_zone = '+00:00', lock_wait_timeout = 5, innodb_lock_wait_timeout = 20 \
     /*!80000 , information_schema_stats_expiry = 0 */; \
@@ -215,7 +215,7 @@ pub(super) async fn open(login: &Login, address: SocketAddr) -> Fallible<Mysql> 
     })
 }
 
-async fn connect(url: &str) -> Fallible<Connection> {
+pub(super) async fn connect(url: &str) -> Fallible<Connection> {
     let mut connection = Connection::open(url, Dialect::Mysql).await?;
     connection.query(SESSION).await?;
     Ok(connection)
@@ -681,7 +681,7 @@ fn literal(column: &Column, value: &Option<String>) -> String {
     }
 }
 
-fn scope(login: &Login) -> String {
+pub(super) fn scope(login: &Login) -> String {
     if !login.is_external {
         return NOT_SYSTEM.to_owned();
     }

@@ -35,6 +35,7 @@ pub(super) async fn dump(
         dump.push(Definition {
             database: (database != main).then_some(database),
             sql_mode: has_mode.then(|| fields.next()).flatten().unwrap_or_default(),
+            is_trigger: kind == "TRIGGER",
             sql: fields.next().unwrap_or_default(),
         });
     }
@@ -56,10 +57,19 @@ pub(super) async fn load(
             ))
             .await?;
     }
+    create(connection, main, dump).await
+}
+
+/// It changes the connection's database and SQL mode.
+pub(super) async fn create(
+    connection: &mut Connection,
+    main: &str,
+    dump: &[Definition],
+) -> Fallible<()> {
     // A view may need an object that comes after it, so a failed definition gets another turn.
     let mut waiting = VecDeque::from_iter(dump);
     let mut failures = 0;
-    while let Some(definition @ Definition { database, sql_mode, sql }) = waiting.pop_front() {
+    while let Some(definition @ Definition { database, sql_mode, sql, .. }) = waiting.pop_front() {
         let database = identifier(database.as_deref().unwrap_or(main));
         connection.query(&format!("CREATE DATABASE IF NOT EXISTS {database}; USE {database}; SET sql_mode = '{sql_mode}'")).await?;
         match connection.query(sql).await {

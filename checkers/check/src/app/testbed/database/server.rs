@@ -11,7 +11,7 @@ use crate::{
     engine::inconclusive::Fallible,
 };
 
-/// In a snapshot, the statements that repeat the setup's `SET GLOBAL`.
+/// In a snapshot, the statements that bring back what a restart loses, such as a `SET GLOBAL`.
 const SETTINGS_FILE: &str = "settings.json";
 
 pub(crate) struct Server {
@@ -91,8 +91,23 @@ impl Server {
                     Err(_) => format!("SET GLOBAL {name} = '{}'", value.replace('\'', "''")),
                 },
             ));
+            settings.extend(persist_memory_tables(&mut connection).await?);
         }
         snapshot::save(self.process, snapshot).await?;
         Ok(fs::write(snapshot.join(SETTINGS_FILE), serde_json::to_vec(&settings)?)?)
     }
+}
+
+/// Moves the rows of MySQL's `MEMORY` tables to disk. Returns the statements that move them back.
+async fn persist_memory_tables(connection: &mut Connection) -> Fallible<Vec<String>> {
+    let tables = "SELECT table_schema, table_name FROM information_schema.tables \
+        WHERE table_schema NOT IN ('information_schema', 'performance_schema', 'mysql', 'sys') \
+        AND engine = 'MEMORY'";
+    let mut statements = Vec::new();
+    for names in connection.texts::<2>(tables).await? {
+        let table = names.map(|name| mysql_dump::identifier(&name)).join(".");
+        connection.query(&format!("ALTER TABLE {table} ENGINE = MyISAM")).await?;
+        statements.push(format!("ALTER TABLE {table} ENGINE = MEMORY"));
+    }
+    Ok(statements)
 }

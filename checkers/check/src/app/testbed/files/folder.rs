@@ -5,18 +5,13 @@ use std::io;
 use super::tree::Listing;
 
 pub(super) trait Folder {
-    /// Whether it exists only to be a mount point.
-    fn was_missing(&self) -> bool {
-        false
-    }
-
     /// Whether the commands' copy is in an overlay of the project from now on. It then begins missing.
     fn set_overlaid(&mut self, _is_overlaid: bool) -> io::Result<()> {
         Ok(())
     }
 
-    /// Begins a run from the original. With isolation, a missing folder may be created for it.
-    fn begin_setup(&mut self, creates_missing: bool) -> io::Result<()>;
+    /// Begins a run from the original.
+    fn begin_setup(&mut self) -> io::Result<()>;
 
     /// Also follows a setup that has failed.
     fn end_setup(&mut self) -> io::Result<()> {

@@ -74,7 +74,7 @@ impl InPlaceFolder {
 }
 
 impl Folder for InPlaceFolder {
-    fn begin_setup(&mut self, _creates_missing: bool) -> io::Result<()> {
+    fn begin_setup(&mut self) -> io::Result<()> {
         self.begin_run(Some(&Rc::clone(&self.original)))
     }
 

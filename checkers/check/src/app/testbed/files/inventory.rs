@@ -1,7 +1,7 @@
 //! The names and metadata of the project's files at one time, outside the folders of `files`.
 
 use std::{
-    collections::{BTreeMap, HashMap, HashSet, VecDeque},
+    collections::{BTreeMap, HashMap, VecDeque},
     ffi::OsString,
     fs::{self, Metadata},
     os::unix::fs::MetadataExt,
@@ -79,24 +79,6 @@ impl Inventory {
 
     pub(super) fn iter(&self) -> impl Iterator<Item = (PathBuf, Stamp)> {
         self.0.keys().flat_map(|folder| self.children(folder))
-    }
-
-    /// The outermost paths that `earlier` is known to lack.
-    pub(super) fn added_since(&self, earlier: &Self) -> HashSet<PathBuf> {
-        let paths = earlier.0.keys().flat_map(|folder| self.children(folder));
-        paths.map(|(path, _)| path).filter(|path| earlier.get(path).is_none()).collect()
-    }
-
-    /// The old and the new path of each file that has been renamed, if its old folder exists.
-    pub(super) fn renamed_since(&self, earlier: &Self) -> Vec<(PathBuf, PathBuf)> {
-        let is_gone = |(path, stamp): &(PathBuf, Stamp)| {
-            !stamp.is_folder
-                && path.parent().is_some_and(|parent| self.0.contains_key(parent))
-                && self.get(path).is_none_or(|present| present.inode != stamp.inode)
-        };
-        let mut gone: HashMap<Stamp, PathBuf> =
-            earlier.iter().filter(is_gone).map(|(path, it)| (it.without_ctime(), path)).collect();
-        self.iter().filter_map(|(new, it)| Some((gone.remove(&it.without_ctime())?, new))).collect()
     }
 }
 

@@ -20,31 +20,33 @@ pub(super) fn without_isolation() -> String {
     format!("To work on the real folder instead, stop your development server and {OPT_OUT}")
 }
 
-pub(super) fn second_attempt(has_mount_error: bool, layout: &str) -> String {
-    let cause = match has_mount_error {
-        true => {
-            "A command cannot remove a folder of `files`, or rename across it, because it is a mount point. Starting over"
-        }
-        false => "A command or a request failed. In case `files` is the cause, trying again",
-    };
+pub(super) fn mount_error(is_remembered: bool) -> String {
+    let next = " On this machine, the next check uses the overlay even without that.";
     format!(
-        "{cause} with {layout}. It covers no volume and nothing outside the project, so the setup \
-         repeats its changes there."
+        "a command cannot remove a folder of `files`, or rename across it, because it is a mount \
+         point. Locklab does not repeat the setup, nor undo its changes outside `files`, so review \
+         those. Then set `overlay = true` in locklab.toml, or pass --overlay, and run the check \
+         again.{}",
+        if is_remembered { next } else { "" }
     )
 }
 
-pub(super) fn saved_layout(layout: &str, file: &Path) -> String {
+pub(super) fn remembered_overlay(marker: &Path) -> String {
     format!(
-        "Using {layout}, which an earlier check needed. To try without it, remove {}.",
-        file.display()
+        "Using an overlay of the project, which an earlier check needed. To try without it, remove {}.",
+        marker.display()
     )
 }
 
-pub(super) fn setup_stopped(lacked_folder: bool) -> String {
-    let hint = " If it needs a missing folder of `files`, create that folder.";
+pub(super) fn setup_lacked_folder(folder: &Path) -> String {
+    format!("{} does not exist. If the setup needs it, create that folder.", folder.display())
+}
+
+pub(super) fn overlay_failed(error: &io::Error) -> String {
     format!(
-        "The setup failed halfway, and its changes to the project are not undone.{}",
-        if lacked_folder { hint } else { "" }
+        "the project cannot have an overlay ({error}). Remove `overlay = true` and --overlay, keep \
+         temporary files inside the folders of `files`, and run the check again. {}",
+        without_isolation()
     )
 }
 

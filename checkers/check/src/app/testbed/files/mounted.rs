@@ -42,8 +42,6 @@ pub(super) struct MountedFolder {
     view: View,
     /// The folders that exist only to be the mount point, the innermost first.
     created: Vec<PathBuf>,
-    /// With `--db-server`, the setup may be repeated for each run.
-    last_warning: String,
     moved_files: MovedFiles,
     rescue: Rescue,
     workspace: Workspace,
@@ -68,7 +66,6 @@ impl MountedFolder {
             original,
             view: View::Copy,
             created,
-            last_warning: String::new(),
             workspace,
         };
         mounted.mount().inspect_err(|_| drop(mounted.close()))?;
@@ -132,7 +129,7 @@ impl MountedFolder {
     }
 
     /// Moves away the folder that the setup has created. Another program may have written there too.
-    fn archive(&mut self) {
+    fn archive(&self) {
         let folder = &self.workspace.folder;
         if !folder.is_dir() || folder.ancestors().any(Path::is_symlink) {
             return;
@@ -150,19 +147,11 @@ impl MountedFolder {
                 .or_else(|error| folder.parent().map_or(Err(error), move_below)),
             false => Err(io::Error::other("another program may have one of its files open")),
         };
-        let warning = messages::created_folder(folder, &moved);
-        if warning != self.last_warning {
-            messages::warn(&warning);
-            self.last_warning = warning;
-        }
+        messages::warn(&messages::created_folder(folder, &moved));
     }
 }
 
 impl Folder for MountedFolder {
-    fn was_missing(&self) -> bool {
-        !self.created.is_empty()
-    }
-
     fn set_overlaid(&mut self, is_overlaid: bool) -> io::Result<()> {
         if !is_overlaid {
             let rescued = self.scan_and_rescue();
@@ -177,9 +166,9 @@ impl Folder for MountedFolder {
         disk::remove(&self.copy.root)
     }
 
-    fn begin_setup(&mut self, creates_missing: bool) -> io::Result<()> {
+    fn begin_setup(&mut self) -> io::Result<()> {
         self.begin_run(Some(&Rc::clone(&self.original)))?;
-        if creates_missing || !self.was_missing() {
+        if self.created.is_empty() {
             return Ok(());
         }
         self.unmount();

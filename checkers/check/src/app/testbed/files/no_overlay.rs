@@ -2,7 +2,7 @@
 
 use std::{io, path::PathBuf, rc::Rc};
 
-use super::{inventory::Inventory, scope::Scope};
+use super::scope::Scope;
 
 pub(super) enum Overlay {}
 
@@ -11,12 +11,8 @@ impl Overlay {
         Err(io::ErrorKind::Unsupported.into())
     }
 
-    pub(super) fn mount(_: &Rc<Scope>, _: Option<&Inventory>, _: bool) -> io::Result<Self> {
+    pub(super) fn mount(_: &Rc<Scope>) -> io::Result<Self> {
         Err(io::ErrorKind::Unsupported.into())
-    }
-
-    pub(super) fn hides_paths(&self) -> bool {
-        match *self {}
     }
 
     pub(super) fn temp_folder(&self) -> PathBuf {

@@ -9,7 +9,6 @@ use nix::mount::{MntFlags, MsFlags, mount, umount2};
 
 use super::{
     inventory::{ENTRIES_MAX, Inventory},
-    rollback::Rollback,
     scope::Scope,
     upper_layer::{TEMP_FOLDER, UpperLayer},
     write_back,
@@ -26,23 +25,13 @@ impl Overlay {
     /// Fails if the project cannot have an overlay.
     pub(super) fn probe(scope: &Rc<Scope>) -> io::Result<()> {
         volumes(scope)?;
-        UpperLayer::create(scope, Rollback::default())?.probe()
+        UpperLayer::create(scope)?.probe()
     }
 
-    /// `baseline` is the project before an earlier attempt, which the overlay rolls back.
-    pub(super) fn mount(
-        scope: &Rc<Scope>,
-        baseline: Option<&Inventory>,
-        hides_paths: bool,
-    ) -> io::Result<Self> {
+    pub(super) fn mount(scope: &Rc<Scope>) -> io::Result<Self> {
         let volumes = volumes(scope)?;
         let before = Inventory::read(scope, ENTRIES_MAX);
-        let mut rollback =
-            baseline.map(|it| Rollback::between(scope, it, &before)).unwrap_or_default();
-        if !hides_paths {
-            rollback.hidden.clear();
-        }
-        let mut layer = UpperLayer::create(scope, rollback)?;
+        let mut layer = UpperLayer::create(scope)?;
         layer.mount(&scope.project)?;
         let overlay = Self { scope: Rc::clone(scope), layer, before };
         overlay.enter(&volumes).inspect_err(|_| drop(overlay.detach()))?;
@@ -63,10 +52,6 @@ impl Overlay {
         }
         fs::create_dir_all(self.temp_folder())?;
         env::set_current_dir(&self.scope.project)
-    }
-
-    pub(super) fn hides_paths(&self) -> bool {
-        !self.layer.rollback.hidden.is_empty()
     }
 
     pub(super) fn temp_folder(&self) -> PathBuf {
@@ -91,7 +76,7 @@ impl Overlay {
         self.verify()?;
         self.detach()?;
         self.layer.may_discard = is_rescued;
-        self.layer.remove_untouched_copies()
+        Ok(())
     }
 
     /// Applies what the commands have written outside `files`. The overlay must be unmounted.

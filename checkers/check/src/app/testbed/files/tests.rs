@@ -57,7 +57,7 @@ fn any_snapshot_comes_back_and_then_the_original() {
     fs::write(media.join("upload"), "new").unwrap();
     let later = folder.snapshot().unwrap();
 
-    folder.begin_setup(false).unwrap();
+    folder.begin_setup().unwrap();
     assert_eq!(names(&media), ["a"]);
     assert_eq!(read(&media, "a/real.txt"), "real");
     fs::remove_dir_all(media.join("a")).unwrap();
@@ -82,7 +82,7 @@ fn every_version_between_runs_is_rescued_and_an_open_log_only_once() {
     let mut log = File::options().append(true).open(root.join("media/a/real.txt")).unwrap();
     let mut folder = open(&root);
     for number in ["1", "2", "3"] {
-        folder.begin_setup(false).unwrap();
+        folder.begin_setup().unwrap();
         fs::write(root.join("media/own"), number).unwrap();
         folder.end_run().unwrap();
         fs::write(root.join("media/upload"), number).unwrap();

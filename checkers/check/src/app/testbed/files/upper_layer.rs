@@ -8,22 +8,19 @@ use std::{
     os::unix::fs::{FileTypeExt, MetadataExt},
     path::{Path, PathBuf},
     rc::Rc,
-    thread,
-    time::Duration,
 };
 
 use nix::{
     mount::{MntFlags, MsFlags, mount, umount2},
     unistd::geteuid,
 };
-use rustix::fs::{CWD, FileType, Mode, lgetxattr, mknodat};
+use rustix::fs::lgetxattr;
 
 use super::{
     archive::ARCHIVES,
     disk::{self, Access},
-    inventory::{Inventory, Stamp},
+    inventory::Inventory,
     messages,
-    rollback::Rollback,
     scope::Scope,
     workspace,
 };
@@ -35,8 +32,6 @@ const PROJECT: &str = "project";
 const UPPER: &str = "changes";
 const WORK: &str = "work";
 const PROBE: &str = "probe";
-/// Marks the whiteouts that hide a path. Those of the kernel have no permissions.
-const HIDING_MODE: Mode = Mode::RUSR;
 
 /// What the commands have done outside `files`. Paths are relative to the project.
 #[derive(Default)]
@@ -52,9 +47,6 @@ pub(super) struct UpperLayer {
     pub root: PathBuf,
     home: PathBuf,
     scope: Rc<Scope>,
-    pub rollback: Rollback,
-    /// Those of the renamed files, under their old names.
-    copies: Vec<(PathBuf, Option<Stamp>)>,
     /// False until the overlay has ended in order. After a kill, the project may have half a
     /// write-back, and the folders of `files` a file of the user's.
     pub may_discard: bool,
@@ -62,11 +54,10 @@ pub(super) struct UpperLayer {
 }
 
 impl UpperLayer {
-    pub(super) fn create(scope: &Rc<Scope>, rollback: Rollback) -> io::Result<Self> {
+    pub(super) fn create(scope: &Rc<Scope>) -> io::Result<Self> {
         let home = scope.state.join(format!("overlay-{:016x}", rand::random::<u64>()));
         fs::create_dir(&home).map_err(disk::at(&scope.state))?;
-        let mut layer = Self::open(scope, home)?;
-        layer.rollback = rollback;
+        let layer = Self::open(scope, home)?;
         fs::write(layer.home.join(PROJECT), scope.project.as_os_str().as_encoded_bytes())
             .map_err(disk::at(&scope.state))?;
         Ok(layer)
@@ -78,8 +69,6 @@ impl UpperLayer {
             root: home.join(UPPER),
             home,
             scope: Rc::clone(scope),
-            rollback: Rollback::default(),
-            copies: Vec::new(),
             may_discard: false,
         })
     }
@@ -125,10 +114,11 @@ impl UpperLayer {
         self.home.join("memory")
     }
 
-    fn mount_in_place(&mut self, target: &Path) -> io::Result<()> {
+    fn mount_in_place(&self, target: &Path) -> io::Result<()> {
         let work = self.root.with_file_name(WORK);
         [&self.root, &work].into_iter().try_for_each(fs::create_dir)?;
-        self.roll_back()?;
+        // The overlay's root shows the owner and the mode of this folder.
+        disk::set_metadata(&self.root, &self.scope.project.metadata()?);
         let [upper, work] = [&self.root, &work]
             .map(|path| path.to_string_lossy().replace('\\', "\\\\").replace(',', "\\,"));
         // Either way, the upper layer has whole files, which can be copied back.
@@ -136,37 +126,6 @@ impl UpperLayer {
             if geteuid().is_root() { "redirect_dir=nofollow,metacopy=off" } else { "userxattr" };
         let options = format!("lowerdir=.,upperdir={upper},workdir={work},index=off,{features}");
         Ok(mount(Some("overlay"), target, Some("overlay"), MsFlags::empty(), Some(&*options))?)
-    }
-
-    fn roll_back(&mut self) -> io::Result<()> {
-        let Rollback { hidden, renamed } = &self.rollback;
-        let paths = hidden.iter().chain(renamed.iter().map(|(old, _)| old));
-        let parents = paths.flat_map(|path| path.ancestors().skip(1));
-        let folders = BTreeSet::from_iter(parents.chain([Path::new("")]));
-        folders.iter().try_for_each(|folder| fs::create_dir_all(self.root.join(folder)))?;
-        for path in hidden {
-            mknodat(CWD, self.root.join(path), FileType::CharacterDevice, HIDING_MODE, 0)?;
-        }
-        for (old, new) in renamed {
-            let copy = self.root.join(old);
-            disk::copy(&self.scope.project.join(new), &copy, Access::AsIs)?;
-            self.copies.push((copy.clone(), Stamp::at(&copy)));
-        }
-        if !renamed.is_empty() {
-            // A change shows in the stamp only after the file system's clock has ticked.
-            thread::sleep(Duration::from_millis(20));
-        }
-        for folder in folders {
-            if let Ok(metadata) = self.scope.project.join(folder).metadata() {
-                disk::set_metadata(&self.root.join(folder), &metadata);
-            }
-        }
-        Ok(())
-    }
-
-    pub(super) fn remove_untouched_copies(&self) -> io::Result<()> {
-        let mut untouched = self.copies.iter().filter(|(copy, stamp)| Stamp::at(copy) == *stamp);
-        untouched.try_for_each(|(copy, _)| disk::remove(copy))
     }
 
     /// `before` is the project as it was when the overlay was mounted. Nothing else counts as removed.
@@ -179,14 +138,9 @@ impl UpperLayer {
             }
             let old = before.get(path);
             let covers_old = if metadata.is_dir() {
-                // A hidden folder is opaque even after a mere `mkdir -p`.
-                old.is_some_and(|old| !old.is_folder)
-                    || is_opaque(&self.root.join(path)) && !self.rollback.hidden.contains(path)
-            } else if metadata.file_type().is_char_device() && metadata.rdev() == 0 {
-                // A rename over a whiteout moves that to the old name.
-                metadata.mode() & HIDING_MODE.bits() == 0 || !self.rollback.hidden.contains(path)
+                old.is_some_and(|old| !old.is_folder) || is_opaque(&self.root.join(path))
             } else {
-                has_content(metadata)
+                is_whiteout(metadata) || has_content(metadata)
             };
             covered.extend(old.filter(|_| covers_old).map(|old| (path.to_owned(), old)));
             if metadata.is_dir() || has_content(metadata) {
@@ -245,6 +199,10 @@ impl Drop for UpperLayer {
             fs::remove_dir(folder).ok();
         }
     }
+}
+
+fn is_whiteout(metadata: &Metadata) -> bool {
+    metadata.file_type().is_char_device() && metadata.rdev() == 0
 }
 
 fn has_content(metadata: &Metadata) -> bool {

@@ -2,7 +2,6 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    mem,
     rc::Rc,
     sync::Arc,
 };
@@ -13,7 +12,7 @@ use tokio::task::JoinSet;
 
 use crate::{
     app::{
-        model::{ids::Slot, login::Login, statement::dialect::Dialect},
+        model::{ids::Slot, login::Login},
         project::{
             prerequisites::{self, Package},
             settings::Project,
@@ -24,11 +23,10 @@ use crate::{
             checkpoints::Checkpoints,
             commands::{Commands, announcing_refusals, pid_folder},
             context::Context,
-            database::{server::Server, store::Store, templates::Templates},
+            database::{server::Server, store::Store},
             environment::{Addresses, Environment},
             files::FileSnapshot,
             hooks::TraceId,
-            redis_dump::RedisDump,
             redis_seed::RedisSeed,
             seed::{Seed, SeedCache},
             servers::Testbed,
@@ -52,21 +50,31 @@ impl<'a> Testbed<'a> {
         if testbed.seed.is_none() {
             context.progress("Running the setup");
             testbed.run_setup().await?;
-            // By the next check, by another job, or by every run.
-            let is_seed_reused = cache.is_some() || project.jobs > 1 || !testbed.has_undo_log;
-            if is_seed_reused {
+            // By the next check, by another job, or by every run if the check has to start over.
+            let may_start_over = project.db.is_sql() && project.recording.is_none();
+            if cache.is_some() || project.jobs > 1 || may_start_over {
+                testbed.files_after_setup = context.files.borrow_mut().snapshot()?;
                 testbed.save_seed(cache.as_ref()).await?;
             }
         }
 
+        match testbed.start_application().await {
+            Err(_) if testbed.needs_copies() => Box::pin(testbed.switch_to_copies()).await?,
+            started => started?,
+        }
+        Ok(testbed)
+    }
+
+    pub(super) async fn start_application(&mut self) -> Fallible<()> {
+        let context = self.context;
         context.progress("Starting the application");
         context.files.borrow_mut().begin_run(None)?;
-        announcing_refusals(context, Box::pin(testbed.open())).await?;
-        testbed.end_file_writes()?;
-        testbed.file_seed = context.files.borrow_mut().snapshot()?;
-        let heartbeats = worker_startup::heartbeat_tables(&testbed.gate().borrow().worker_idle);
-        testbed.heartbeats = heartbeats;
-        Ok(testbed)
+        announcing_refusals(context, Box::pin(self.open())).await?;
+        self.end_file_writes()?;
+        self.file_seed = context.files.borrow_mut().snapshot()?;
+        let heartbeats = worker_startup::heartbeat_tables(&self.gate().borrow().worker_idle);
+        self.heartbeats = heartbeats;
+        Ok(())
     }
 
     async fn start_servers(context: &'a Context<'a>, seed: Option<Rc<Seed>>) -> Fallible<Self> {
@@ -86,7 +94,8 @@ impl<'a> Testbed<'a> {
             versions.push(version(server.version()));
             let redis = redis.insert(RedisSeed::connect(server, project.worker.is_some()).await?);
             if let Some(seed) = &seed {
-                redis.load(&seed.redis()?).await?;
+                redis.load(&seed.redis.keys).await?;
+                redis.load_functions(seed.redis.functions.as_deref()).await?;
             }
         }
 
@@ -114,6 +123,7 @@ impl<'a> Testbed<'a> {
             has_undo_log: context.copy_reason().is_none(),
             checkpoints: Checkpoints::default(),
             file_seed: FileSnapshot::default(),
+            files_after_setup: FileSnapshot::default(),
             is_used: false,
             setup_addresses: None,
             sequence_targets: Vec::new(),
@@ -174,30 +184,22 @@ impl<'a> Testbed<'a> {
         })
     }
 
-    fn use_server(&mut self, server: Server) {
+    pub(super) fn use_server(&mut self, server: Server) {
         self.gate().set_database(server.process.address());
         self.commands.environment.login = Login::embedded(server.process.password());
         self.server = Some(server);
     }
 
-    /// Replaces its database on the user's server with an empty one.
+    /// Creates its database on the user's server, empty or from the seed.
     async fn use_new_database(&mut self) -> Fallible<()> {
         let Some(server) = &self.context.external else { return Ok(()) };
-        self.stores.clear();
-        // The setup may create its own databases again. Those of other jobs are still in use.
-        let is_alone = self.context.project.jobs == 1 || self.has_named_databases();
-        if is_alone {
-            server.drop_all().await?;
-        }
-        let login = server.create_database().await?;
-        let old = mem::replace(&mut self.commands.environment.login, login);
+        self.commands.environment.login = match &self.seed {
+            Some(seed) => server.restore(seed.backup()?, &server.new_name()).await?,
+            None => server.create_database().await?,
+        };
         self.gate().set_guard(Arc::clone(&server.guard));
         self.gate().set_database(server.address);
-        if old.is_external && !is_alone {
-            server.drop_database(&old.database).await
-        } else {
-            Ok(())
-        }
+        Ok(())
     }
 
     async fn run_setup(&mut self) -> Fallible<()> {
@@ -211,56 +213,7 @@ impl<'a> Testbed<'a> {
             None => Ok(()),
         };
         self.commands.environment.login.created = &owned() - &before;
-        self.context.files.borrow_mut().end_setup(result)?;
-        self.commands.temp_folder = self.context.files.borrow().temp_folder();
-        Ok(())
-    }
-
-    async fn save_seed(&mut self, cache: Option<&SeedCache>) -> Fallible<()> {
-        let Some(server) = self.server.take() else { return Ok(()) };
-        let dump = match &mut self.redis {
-            Some(redis) => redis.dump().await?,
-            None => RedisDump::default(),
-        };
-        self.seed = Some(Rc::new(Seed::save(server, &dump, cache).await?));
-        self.restart_server().await
-    }
-
-    /// Replaces the database with a copy of the seed.
-    pub(super) async fn restart_server(&mut self) -> Fallible<()> {
-        // The user's server cannot be copied, so the setup runs again.
-        let Some(seed) = self.seed.clone() else {
-            self.use_new_database().await?;
-            if let Some(redis) = &mut self.redis {
-                redis.load(&RedisDump::default()).await?;
-            }
-            return self.run_setup().await;
-        };
-
-        // Copying a template database is faster than starting a server.
-        self.stores.clear();
-        let dialect = self.commands.project.db.dialect();
-        let had_templates = self.templates.is_some();
-        if let Some(templates) = &mut self.templates
-            && templates.restore().await.unwrap_or(false)
-        {
-            return Ok(());
-        }
-
-        self.templates = None;
-        self.server = None;
-        let server = Server::start_from(dialect, &seed.database()).await?;
-        let address = server.process.address();
-        self.use_server(server);
-
-        // Templates that have failed once would fail in every run.
-        self.may_use_templates &= !had_templates;
-        let needs_templates = dialect == Dialect::Postgres && !self.has_undo_log;
-        if needs_templates && self.may_use_templates {
-            self.templates =
-                Templates::create(&self.commands.environment.login, address).await.ok();
-        }
-        Ok(())
+        self.context.files.borrow_mut().end_setup(result)
     }
 
     /// Starts the user's processes, and makes what the servers then contain the seed.
