@@ -8,6 +8,7 @@ mod limit_trials;
 mod misbehaving_workers;
 mod mistakes;
 mod rate_limiters;
+mod secrets;
 
 use std::fs;
 

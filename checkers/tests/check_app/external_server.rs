@@ -156,3 +156,36 @@ async fn a_database_that_the_setup_creates_is_compared_on_mysql() {
     let client = "mariadb --no-defaults --skip-ssl -N -h $DB_HOST -u $DB_USER $D -e";
     assert_created_database_is_compared(&server, client).await;
 }
+
+#[tokio::test]
+async fn nothing_connects_if_a_setting_asks_for_a_secure_connection() {
+    let server = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    server.set_nonblocking(true).unwrap();
+    let url = format!("postgres://shop:hunter2@{}/shop", server.local_addr().unwrap());
+    for (variable, option, cause) in [
+        ("PGSSLMODE=require", "", "PGSSLMODE"),
+        ("PGCHANNELBINDING=require", "sslmode=disable", "PGCHANNELBINDING"),
+        ("", "require_auth=scram-sha-256", "require_auth"),
+    ] {
+        let flags = format!("--db-server '{url}?{option}' --setup true -- true");
+        let (code, output) = run(shell(&format!("{variable} locklab check-app {flags}"))).await;
+        assert!(code == 64 && output.contains(cause) && !output.contains("hunter2"), "{output}");
+        assert!(server.accept().is_err());
+    }
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn the_settings_of_libpq_do_not_reach_an_embedded_server() {
+    let mut command = check_app(
+        "--setup \"psql -Xqc 'CREATE TABLE t (n int)'\" -- psql -Xqc 'INSERT INTO t VALUES (1)'",
+    );
+    command.env("PGSSLMODE", "verify-full").env("PGSSLROOTCERT", "system");
+    command
+        .env("PGCHANNELBINDING", "require")
+        .env("PGREQUIREAUTH", "gss")
+        .env("PGGSSENCMODE", "require");
+    let (code, output) = run(command).await;
+    assert_eq!(code, 0, "{output}");
+}

@@ -1,4 +1,4 @@
-//! No output has the secrets of a request, and a common password masks no name.
+//! No output has the secrets of a request or a variable, and a common password masks no name.
 
 use crate::support::{check_app_command::run, temp_project::TempProject};
 
@@ -82,4 +82,44 @@ async fn the_output_in_an_error_is_masked() {
     let (code, output) = project.check("--setup \"psql -Xqc 'CREATE TABLE t (n int)'\" --record -- sh -c 'cat body.json; curl -f $APP_URL -d @body.json'").await;
     assert!(code == 2 && output.contains(r#""smtp_password": "***""#), "{output}");
     assert_no_secret(&output);
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn the_secrets_of_variables_are_in_no_output_and_an_entry_matches_with_any_value() {
+    let operation = r#". ./.env
+        redis() { redis-cli --no-auth-warning -u "$REDIS_URL" "$@"; }
+        echo "with $API_KEY" >&2
+        curl -s "$STUB_URL/send/$DEPLOY_TOKEN"
+        n=$(redis get "uses:$DEPLOY_TOKEN")
+        redis set "uses:$DEPLOY_TOKEN" $((n + 1)); redis set last "$API_KEY""#;
+    let project =
+        TempProject::new(&[("buy.sh", operation), (".env", "API_KEY='7Hq2Lw9Zr4x81Kd0'")]);
+    let check = async |token: &str, flags: &str| {
+        let mut command = project.shell(&format!(
+            "exec locklab check-app --db redis --budget 6 --no-hooks --ignore {token} {flags} -- sh buy.sh {token}"
+        ));
+        command.env("DEPLOY_TOKEN", token);
+        command.env("GITHUB_ACTIONS", "true").env("GITHUB_STEP_SUMMARY", "summary.md");
+        run(command).await
+    };
+    let flags = "--details --log debug --html page.html --junit junit.xml --save-runs runs.json";
+    let (code, output) = check("xyzzy-plugh", flags).await;
+    assert!(code == 1 && output.contains("uses:***"), "{output}");
+    let (code, accepting) = check("xyzzy-plugh", "--accept --json").await;
+    assert_eq!(code, 0, "{accepting}");
+    let files = ["page.html", "junit.xml", "summary.md", "runs.json", "locklab-accepted.toml"];
+    for text in files.map(|name| project.read(name)).iter().chain([&output, &accepting]) {
+        assert!(!text.contains("plugh") && !text.contains("7Hq2"), "{text}");
+    }
+
+    let entries = project.read("locklab-accepted.toml");
+    for (token, entries) in
+        [("other-words", entries.clone()), ("xyzzy-plugh", entries.replace("***", "xyzzy-plugh"))]
+    {
+        std::fs::write(project.path().join("locklab-accepted.toml"), entries).unwrap();
+        let (code, output) = check(token, "").await;
+        assert!(code == 0 && output.contains("No new failure"), "{output}");
+    }
 }

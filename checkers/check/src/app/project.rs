@@ -3,7 +3,6 @@
 pub(crate) mod accepted;
 pub(crate) mod cli_flags;
 pub(crate) mod database_kind;
-pub(crate) mod dotenv;
 pub(crate) mod example;
 pub(crate) mod ignored_data;
 pub(crate) mod init;
@@ -19,7 +18,6 @@ pub(crate) mod secrets;
 pub(crate) mod server_url;
 pub(crate) mod settings;
 pub(crate) mod stub_reply;
-pub(crate) mod text_file;
 mod toml_depth;
 pub(crate) mod toml_file;
 mod toml_text;

@@ -9,7 +9,7 @@ use clap::ValueEnum;
 use serde_json::{Value, json};
 
 use crate::{
-    engine::{flags::seconds, redis_command::KeyId, text::shorten},
+    engine::{flags::seconds, redis_command::KeyId, secrets::Secrets, text::shorten},
     lock::{
         args::CheckArgs,
         deviations::{self, Action},
@@ -42,7 +42,8 @@ pub fn unchecked_report(args: &CheckArgs, reason: &str) -> Report {
         vec![vec!["Command".to_owned(), args.command_line()]],
     );
     scope.evidence.push(json!({ "command": args.command_line() }));
-    Report { answer, parts: vec![part, scope], ..Report::new("check") }
+    let report = Report { answer, parts: vec![part, scope], ..Report::new("check") };
+    Secrets::of_environment().mask_report(report)
 }
 
 pub(crate) struct ReportCard<'a> {

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use futures_util::{
-    StreamExt, TryFutureExt,
+    StreamExt,
     future::{LocalBoxFuture, join, join_all},
     stream::FuturesUnordered,
 };
@@ -15,6 +15,7 @@ use crate::{
         inconclusive::{Fallible, Inconclusive, inconclusive, unless_stopped},
         isolation,
         process_group::reap_after,
+        secrets::Secrets,
     },
     lock::{
         args::CheckArgs,
@@ -48,7 +49,13 @@ pub fn run<'a>(
     stop: &'a CancellationToken,
     progress: &'a dyn Fn(String),
 ) -> LocalBoxFuture<'a, Result<Report, String>> {
-    Box::pin(reap_after(check(args, stop, progress)).map_err(|error| error.message()))
+    Box::pin(async move {
+        let secrets = Secrets::of_environment();
+        match reap_after(check(args, stop, progress)).await {
+            Ok(report) => Ok(secrets.mask_report(report)),
+            Err(error) => Err(secrets.mask_variables(&error.message())),
+        }
+    })
 }
 
 async fn check(

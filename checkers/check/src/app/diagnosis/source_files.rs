@@ -5,11 +5,9 @@ use std::{fs, path::Path};
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    app::{
-        model::stack::{Frame, HOOK_FOLDER},
-        project::text_file,
-    },
+    app::model::stack::{Frame, HOOK_FOLDER},
     engine::text::shorten,
+    engine::text_file,
 };
 
 /// The folders of installed packages.

@@ -18,8 +18,8 @@ use crate::app::{
         stack::{Frame, Stack},
         statement::parsed::Statement,
     },
-    project::text_file,
 };
+use crate::engine::text_file;
 
 #[derive(Clone)]
 pub(crate) struct StepStack {

@@ -60,17 +60,24 @@ impl Fingerprint {
         key: &KeyId,
         secrets: &Secrets,
     ) -> Self {
-        let name = masked_lock_name(key, |it| secrets.mask_output(it));
+        let statement = |mask: fn(&Secrets, &str) -> String| {
+            BTreeSet::from([format!(
+                "redis lock {}",
+                masked_lock_name(key, |it| mask(secrets, it))
+            )])
+        };
+        // An entry may have been written while the name had no secret of the environment.
+        let unmasked = statement(Secrets::mask_requests);
         Self {
             operations,
             other_operations: Vec::new(),
             verdict: fault.into(),
             differences: BTreeSet::new(),
             former_harms: Vec::new(),
-            statements: BTreeSet::from([format!("redis lock {name}")]),
+            statements: statement(Secrets::mask_output),
             read: None,
-            stale_reads: BTreeSet::new(),
-            run_statements: BTreeSet::new(),
+            stale_reads: unmasked.clone(),
+            run_statements: unmasked,
             error: None,
         }
     }
@@ -143,15 +150,16 @@ pub(crate) struct AcceptedEntry {
 }
 
 impl AcceptedEntry {
-    /// Earlier versions wrote their entries unmasked.
+    /// An entry may be unmasked, or have only some of its secrets masked.
     pub(crate) fn matches(&self, finding: &Fingerprint, secrets: &Secrets) -> bool {
-        self.fingerprint.covers(finding) || self.fingerprint.covers(&finding.masked(secrets))
+        self.fingerprint.covers(finding)
+            || self.fingerprint.masked(secrets).covers(&finding.masked(secrets))
     }
 
     /// Whether it matches, whichever statements of the run are blamed.
     pub(crate) fn matches_run(&self, finding: &Fingerprint, secrets: &Secrets) -> bool {
         self.fingerprint.covers_run(finding)
-            || self.fingerprint.covers_run(&finding.masked(secrets))
+            || self.fingerprint.masked(secrets).covers_run(&finding.masked(secrets))
     }
 }
 

@@ -211,7 +211,7 @@ pub struct CheckAppArgs {
     #[arg(value_parser = between(Duration::from_secs(1), Duration::from_secs(600)))]
     pub(crate) patience: Duration,
 
-    /// Write the runs to this file, for Locklab's own tests. Nothing in it is masked
+    /// Write the runs to this file, for Locklab's own tests. The secrets of requests are not masked
     #[arg(long, hide = true, value_name = "FILE", conflicts_with = "db_server")]
     pub(crate) save_runs: Option<PathBuf>,
 

@@ -7,7 +7,7 @@ use hyper::{Method, Request, body::Bytes, header, http};
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use serde_json::Value;
 
-use crate::app::project::secrets::{Secrets, index::Priority};
+use crate::app::project::secrets::{Priority, Secrets};
 
 /// What a browser encodes in a URL.
 const UNSAFE: &AsciiSet = &CONTROLS.add(b' ').add(b'"').add(b'<').add(b'>').add(b'`');

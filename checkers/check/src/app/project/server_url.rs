@@ -1,15 +1,15 @@
 //! The value of `--db-server`.
 
-use std::fmt;
+mod secure_settings;
+
+use std::{env, fmt};
 
 use percent_encoding::percent_decode_str;
 use url::Url;
 
 use crate::app::model::statement::dialect::Dialect;
 
-const EXPECTED: &str = "Expected postgres://USER:PASSWORD@HOST:PORT, or the same with mysql://";
-const TLS_MODES: [&str; 6] =
-    ["require", "required", "verify-ca", "verify_ca", "verify-full", "verify_identity"];
+const EXPECTED: &str = "Expected postgres://$USER:$PASSWORD@HOST:PORT, or the same with mysql://";
 
 #[derive(Clone)]
 pub(crate) struct ServerUrl {
@@ -34,13 +34,14 @@ impl ServerUrl {
             "mysql" | "mariadb" => (Dialect::Mysql, 3306),
             _ => return Err(invalid("has an unknown scheme")),
         };
-        let is_tls = |(name, value): (&str, &str)| {
-            name.starts_with("ssl") && TLS_MODES.contains(&value.to_lowercase().as_str())
-        };
-        if url.query_pairs().any(|(name, value)| is_tls((&name, &value))) {
-            return Err("--db-server requires TLS, but Locklab must read the statements that it \
-                relays. Use a disposable server that accepts plain connections"
-                .to_owned());
+        if let Some((setting, remedy)) =
+            secure_settings::unmet(&url, dialect, |name| env::var(name).ok())
+        {
+            return Err(format!(
+                "{setting} asks for a secure connection to --db-server, but Locklab must read the \
+                 statements that it relays, and so has not connected. If the server is disposable, and \
+                 accepts plain connections, {remedy}. Otherwise, omit --db-server"
+            ));
         }
         if url.fragment().is_some() || url.path().contains('@') {
             return Err(invalid("has a stray # or @, which a password must percent-encode"));
@@ -80,7 +81,7 @@ mod tests {
             ("mysql://root:secret@db:x", "is no URL"),
             ("redis://root:secret@db", "unknown scheme"),
             ("postgres:///secret", "needs a user and a host"),
-            ("mysql://root:secret@db?ssl-mode=REQUIRED", "requires TLS"),
+            ("mysql://root:secret@db?ssl-mode=REQUIRED", "`ssl-mode` in the URL asks for a secure"),
         ] {
             let error = ServerUrl::parse(text).unwrap_err();
             assert!(error.contains(expected) && !error.contains("secret"), "{error}");

@@ -22,7 +22,7 @@ use crate::app::{
         jobs::Jobs,
         operation::{Action, Operation},
         recorded_request::RecordedRequest,
-        secrets::{Secrets, index::Priority},
+        secrets::{Priority, Secrets},
         server_url::ServerUrl,
         stub_reply::StubReply,
         toml_file::{self, FileSummary, NAME, ProjectFile},
@@ -108,7 +108,12 @@ impl Project {
     /// # Errors
     /// The file is missing or invalid, or does not fit the flags. The text says how, for the user.
     pub fn load(args: &CheckAppArgs) -> Result<Self, String> {
-        let secrets = Secrets::default();
+        let secrets = Secrets::of_environment();
+        // An error may quote a line of a file.
+        Self::load_with(args, secrets.clone()).map_err(|error| secrets.mask_variables(&error))
+    }
+
+    fn load_with(args: &CheckAppArgs, secrets: Secrets) -> Result<Self, String> {
         let Sources { file, has_file, mut operations, recording } = sources(args, &secrets)?;
         let replayed = args.replay.as_ref().and_then(|it| it.operations.as_ref());
         if recording.is_none() {

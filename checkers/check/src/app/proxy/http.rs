@@ -24,7 +24,7 @@ use crate::{
             ids::Slot,
             rpc,
         },
-        project::secrets::index::Priority,
+        project::secrets::Priority,
         proxy::{gate::Gate, secret_scan, session::Session},
     },
     engine::{resp::Closed, text::shorten},

@@ -21,7 +21,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::app::{
     model::ids::Slot,
-    project::secrets::index::Priority,
+    project::secrets::Priority,
     proxy::{gate::Gate, http, socket_owner},
 };
 

@@ -7,7 +7,7 @@ use hyper::{
 };
 
 use super::socket::MESSAGE_MAX;
-use crate::app::project::secrets::{Secrets, index::Priority};
+use crate::app::project::secrets::{Priority, Secrets};
 
 /// Scans when it is dropped, which also covers a body that the application does not read whole.
 struct Scan {

@@ -26,7 +26,7 @@ use crate::{
             step::{REJECTION, Tampering},
         },
         project::{
-            secrets::{MASK, fields::is_secret_name, index::Priority},
+            secrets::{MASK, Priority, is_secret_name},
             stub_reply::StubReply,
         },
         proxy::{session::Session, socket::MESSAGE_MAX},

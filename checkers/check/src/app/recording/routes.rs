@@ -8,7 +8,7 @@ use percent_encoding::percent_decode;
 use crate::{
     app::{
         model::{statement::sql_tokenizer::VALUE_MAX, step::Step, table::Change, word_lists},
-        project::{recorded_request::RecordedRequest, secrets::fields::is_secret_name},
+        project::{recorded_request::RecordedRequest, secrets::is_secret_name},
         recording::{
             procedures,
             request_fields::{self, Field, Origin},

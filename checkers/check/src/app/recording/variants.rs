@@ -4,7 +4,7 @@ use crate::app::{
     model::{statement::sql_facts::Verb, step::Step},
     project::{
         recorded_request::RecordedRequest,
-        secrets::{Secrets, fields::is_secret_name},
+        secrets::{Secrets, is_secret_name},
     },
     recording::{
         request_fields::{self, Field, Origin},

@@ -1,10 +1,11 @@
 //! The finished report of `check-app`.
 
 use locklab_report::{Report, ServerVersion, ci::Case};
-use serde::Serialize;
+use maud::PreEscaped;
+use serde::{Serialize, Serializer, ser::Error};
 
 use crate::app::{
-    project::settings::Project,
+    project::{secrets::Secrets, settings::Project},
     report::{
         content::{Caveats, Conclusion, Content},
         headline, html, json_parts, junit_and_annotations, masking, scope, terminal,
@@ -16,14 +17,31 @@ use crate::app::{
 const NAME: &str = "check-app";
 
 /// The result of a check. It serializes to the members of a plain [`Report`], and to its findings.
-#[derive(Debug, Serialize)]
+///
+/// A variable's secret may be in any text, such as a line of code or an invariant, so each format is
+/// masked once more as a whole.
+#[derive(Debug)]
 pub struct AppReport {
-    #[serde(flatten)]
     report: Report,
-    #[serde(flatten)]
     content: Content,
-    #[serde(skip)]
     shows_details: bool,
+    secrets: Secrets,
+}
+
+impl Serialize for AppReport {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        #[derive(Serialize)]
+        struct Members<'a> {
+            #[serde(flatten)]
+            report: &'a Report,
+            #[serde(flatten)]
+            content: &'a Content,
+        }
+        let members = Members { report: &self.report, content: &self.content };
+        let mut document = serde_json::to_value(members).map_err(S::Error::custom)?;
+        self.secrets.mask_json(&mut document);
+        document.serialize(serializer)
+    }
 }
 
 impl AppReport {
@@ -41,13 +59,15 @@ impl AppReport {
             parts: json_parts::of(check, &content),
             ..Report::new(NAME)
         };
-        Self { report, content, shows_details: check.project.shows_details }
+        let secrets = check.project.secrets.clone();
+        let report = secrets.mask_report(report);
+        Self { report, content, shows_details: check.project.shows_details, secrets }
     }
 
     /// The report on an application that cannot be checked.
     #[must_use]
     pub fn unchecked(project: &Project, reason: &str) -> Self {
-        unchecked(Some(project), reason)
+        unchecked(project, reason)
     }
 
     /// The report for a terminal of this width, with ANSI colours.
@@ -58,13 +78,24 @@ impl AppReport {
             (false, false) => Verbosity::Usual,
             (false, true) => Verbosity::Details,
         };
-        terminal::render(&self.content, &self.report, width, verbosity)
+        self.secrets.mask_variables(&terminal::render(
+            &self.content,
+            &self.report,
+            width,
+            verbosity,
+        ))
     }
 
     /// The findings and the pairs, for a CI system.
     #[must_use]
     pub fn cases(&self) -> Vec<Case> {
-        junit_and_annotations::of(&self.content)
+        let mut cases = junit_and_annotations::of(&self.content);
+        for Case { name, message, details, .. } in &mut cases {
+            for text in [name, message, details] {
+                *text = self.secrets.mask_variables(text);
+            }
+        }
+        cases
     }
 
     /// The kind of the first finding's advice, for Locklab's own tests.
@@ -77,13 +108,14 @@ impl AppReport {
     /// The report as a self-contained page.
     #[must_use]
     pub fn html(&self) -> String {
-        locklab_report::html::page_with(&self.report, &html::render(&self.content), self)
+        let body = self.secrets.mask_variables(&html::render(&self.content).into_string());
+        locklab_report::html::page_with(&self.report, &PreEscaped(body), self)
     }
 }
 
-pub(crate) fn unchecked(project: Option<&Project>, reason: &str) -> AppReport {
-    let reason =
-        &project.map_or_else(|| reason.to_owned(), |project| project.secrets.mask_message(reason));
+fn unchecked(project: &Project, reason: &str) -> AppReport {
+    let secrets = project.secrets.clone();
+    let reason = &secrets.mask_message(reason);
     let mut content = Content {
         result: Conclusion::Inconclusive,
         headline: "Inconclusive. The application cannot be checked.".to_owned(),
@@ -95,12 +127,12 @@ pub(crate) fn unchecked(project: Option<&Project>, reason: &str) -> AppReport {
         pairs: Vec::new(),
         locks: Vec::new(),
         caveats: Caveats::default(),
-        facts: project.map(scope::commands).unwrap_or_default(),
+        facts: scope::commands(project),
     };
-    project.into_iter().for_each(|project| masking::messages(&mut content, &project.secrets));
+    masking::messages(&mut content, &secrets);
     let parts = json_parts::unchecked(project, reason, &content.facts);
     let report = Report { answer: Some(content.headline.clone()), parts, ..Report::new(NAME) };
-    AppReport { report, content, shows_details: false }
+    AppReport { report: secrets.mask_report(report), content, shows_details: false, secrets }
 }
 
 impl AsRef<Report> for AppReport {

@@ -42,11 +42,11 @@ pub(super) fn of(check: &CheckResult<'_>, content: &Content) -> Vec<Part> {
             .into_iter()
             .map(|(finding, content)| failure(&masking::finding(finding, project), content)),
     );
-    parts.push(scope(Some(project), &content.facts));
+    parts.push(scope(project, &content.facts));
     parts
 }
 
-pub(super) fn unchecked(project: Option<&Project>, reason: &str, facts: &[Fact]) -> Vec<Part> {
+pub(super) fn unchecked(project: &Project, reason: &str, facts: &[Fact]) -> Vec<Part> {
     let mut verdict = Part::new("Verdict");
     verdict.unknown(CHECKABLE, reason);
     vec![verdict, scope(project, facts)]
@@ -164,13 +164,12 @@ fn cells(line: &Line, content: &FindingContent) -> Vec<String> {
     }
 }
 
-fn scope(project: Option<&Project>, facts: &[Fact]) -> Part {
+fn scope(project: &Project, facts: &[Fact]) -> Part {
     let rows = facts.iter().map(|it| vec![it.name.to_owned(), it.text.clone()]);
     let mut part = Part::new("Scope");
     part.table("What was checked", &["property", "value"], rows.collect());
-    let command = project.and_then(|project| {
-        Some(project.secrets.mask_message(&project.operations().first()?.action.display()))
-    });
+    let command =
+        project.operations().first().map(|it| project.secrets.mask_message(&it.action.display()));
     part.evidence.push(json!({ "command": command.unwrap_or_default() }));
     part
 }

@@ -20,7 +20,7 @@ use crate::{
             step::Step,
         },
         project::{
-            secrets::{Secrets, opaque::is_encoded},
+            secrets::{Secrets, is_encoded},
             settings::Project,
         },
         report::content::{Content, PairContent},

@@ -24,7 +24,7 @@ use crate::{
         },
         search::sweep_plan,
     },
-    engine::inconclusive::Fallible,
+    engine::{inconclusive::Fallible, secrets::Secrets},
 };
 
 #[derive(Serialize, Deserialize)]
@@ -115,7 +115,9 @@ impl SavedCheck {
     }
 
     pub(crate) fn write(&self, path: &Path) -> Fallible<()> {
-        Ok(fs::write(path, serde_json::to_vec(self)?)?)
+        let mut document = serde_json::to_value(self)?;
+        Secrets::of_environment().mask_json(&mut document);
+        Ok(fs::write(path, serde_json::to_vec(&document)?)?)
     }
 }
 

@@ -99,7 +99,8 @@ impl<'a> Context<'a> {
     }
 
     fn show_progress(&self) {
-        (self.progress)(format!("{}{}", self.step.borrow(), self.status.borrow()));
+        let line = format!("{}{}", self.step.borrow(), self.status.borrow());
+        (self.progress)(self.project.secrets.mask_variables(&line));
     }
 
     /// Starts the time of `--time`, unless the check has started over.

@@ -12,13 +12,24 @@ use crate::app::{
         login::{Login, encoded},
         statement::dialect::Dialect,
     },
-    project::{dotenv, rails_databases, settings::Project, text_file},
+    project::{rails_databases, settings::Project},
 };
-use crate::engine::isolation;
+use crate::engine::{dotenv, isolation, text_file};
 
-/// These take precedence over the variables that Locklab sets.
-pub(crate) const REMOVED: [&str; 5] =
-    ["PGSERVICE", "PGHOSTADDR", "PGREQUIRESSL", "MYSQL_UNIX_PORT", "SPRING_DATA_REDIS_SSL_ENABLED"];
+/// These take precedence over the variables that Locklab sets, or ask for what the proxies lack.
+pub(crate) const REMOVED: [&str; 11] = [
+    "PGSERVICE",
+    "PGHOSTADDR",
+    "PGREQUIRESSL",
+    "PGSSLNEGOTIATION",
+    "PGSSLROOTCERT",
+    "PGSSLCERTMODE",
+    "PGCHANNELBINDING",
+    "PGREQUIREAUTH",
+    "PGGSSENCMODE",
+    "MYSQL_UNIX_PORT",
+    "SPRING_DATA_REDIS_SSL_ENABLED",
+];
 /// The files from which frameworks read variables in development and in tests.
 const DOTENV_FILES: [&str; 7] = [
     ".env",
@@ -30,7 +41,7 @@ const DOTENV_FILES: [&str; 7] = [
     ".env.local",
 ];
 /// The beginnings of the options of a URL that select a server, a login or TLS.
-const SERVER_OPTIONS: [&str; 12] = [
+const SERVER_OPTIONS: [&str; 15] = [
     "host",
     "port",
     "user",
@@ -43,6 +54,9 @@ const SERVER_OPTIONS: [&str; 12] = [
     "usessl",
     "requiressl",
     "channel_binding",
+    "require_auth",
+    "gssencmode",
+    "service",
 ];
 /// The schemes of servers for which Locklab has no stand-in.
 const OTHER_SCHEMES: &str =
@@ -388,12 +402,5 @@ mod tests {
         ] {
             assert_eq!(names_server(name, value), expected, "{name}={value}");
         }
-    }
-
-    #[test]
-    fn a_comment_is_no_part_of_a_value() {
-        let values = dotenv::parse("A=\"x?y=1\" # local\nB=redis://h/1 # cache\nC='a # b'\nD=a#b");
-        let values: Vec<&str> = values.iter().map(|(_, it)| it.as_str()).collect();
-        assert_eq!(values, ["x?y=1", "redis://h/1", "a # b", "a#b"]);
     }
 }

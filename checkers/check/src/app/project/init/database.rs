@@ -5,7 +5,7 @@ use super::{
     folder::{Folder, has_word, is_installed, quoted},
     go, node, python, spring,
 };
-use crate::app::{model::statement::dialect::Dialect, project::dotenv};
+use crate::{app::model::statement::dialect::Dialect, engine::dotenv};
 
 const POSTGRES: &str =
     "asyncpg neondatabase pg pgsql pgx postgis postgres postgresql pq psycopg psycopg2";

@@ -7,8 +7,8 @@ use std::{
 };
 
 use crate::{
-    app::project::{dotenv, text_file},
     engine::flags::shell_words,
+    engine::{dotenv, text_file},
 };
 use locklab_embedded::clean_env;
 

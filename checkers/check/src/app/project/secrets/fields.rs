@@ -1,44 +1,25 @@
 //! Finds the secrets of a request by the names of their fields.
 
-use std::{collections::BTreeSet, io::Read, iter, mem};
+use std::{collections::BTreeSet, io::Read, mem};
 
 use base64::prelude::{BASE64_STANDARD, Engine};
 use flate2::read::{GzDecoder, ZlibDecoder};
 use hyper::{HeaderMap, Uri, header};
 use percent_encoding::percent_decode_str;
 
-use super::index::WINDOW;
 use crate::app::model::{
     graphql,
     multipart::{self, Part},
 };
+use crate::engine::secrets::{
+    index::WINDOW,
+    naming::{is_random_secret, is_secret_name, looks_random},
+};
 
-/// A field whose name contains one of these holds a secret. docs/check-app-security.md has all
-/// three lists.
-pub(super) const SECRET_STEMS: [&str; 13] = [
-    "accesskey",
-    "apikey",
-    "authorization",
-    "credential",
-    "csrf",
-    "pass",
-    "password",
-    "privatekey",
-    "pwd",
-    "retype",
-    "secret",
-    "token",
-    "xsrf",
-];
-/// These count only as whole words of a name.
-const SECRET_WORDS: [&str; 7] = ["cvc", "cvv", "jwt", "otp", "pin", "pw", "totp"];
-/// These also name ordinary data, so they count only if the value looks random.
-const AMBIGUOUS_WORDS: [&str; 6] = ["auth", "key", "session", "sessionid", "sid", "signature"];
 /// How deep documents are nested in strings, as GraphQL in JSON in a form is.
 const DEPTH_MAX: usize = 6;
 const INFLATED_MAX: u64 = 64 << 20;
 const FIELDS_MAX: usize = 100_000;
-const NAME_MAX: usize = 200;
 /// A shorter number, as in `max_tokens=100`, is an amount.
 const DIGITS_MIN: usize = 4;
 
@@ -144,11 +125,7 @@ impl Fields {
 
     fn add_field(&mut self, name: &str, value: &str, is_in_secret: bool, depth: usize) {
         let is_named = self.is_secret(name);
-        let is_secret = is_in_secret
-            || is_named
-            || looks_random(value)
-                && has_word(name, &AMBIGUOUS_WORDS)
-                && !has_word(name, &["idempotency"]);
+        let is_secret = is_in_secret || is_named || is_random_secret(name, value);
         if is_secret && !is_constant(value) && self.secrets.len() < FIELDS_MAX {
             self.names.extend(is_named.then(|| name.to_owned()));
             if !value.starts_with("{\"") {
@@ -277,33 +254,6 @@ fn inflate(body: &[u8], coding: &str) -> Option<Vec<u8>> {
     let mut inflated = Vec::new();
     decoder.take(INFLATED_MAX).read_to_end(&mut inflated).ok()?;
     Some(inflated)
-}
-
-pub(crate) fn is_secret_name(name: &str) -> bool {
-    (1..=NAME_MAX).contains(&name.len()) && {
-        let joined = name.to_lowercase().replace(['-', '_', '.'], "").replace("passenger", "");
-        SECRET_STEMS.iter().any(|stem| joined.contains(stem)) || has_word(name, &SECRET_WORDS)
-    }
-}
-
-/// Whether a name in snake case, kebab case or camel case has one of these words.
-fn has_word(name: &str, words: &[&str]) -> bool {
-    let mut spaced = String::new();
-    for (previous, character) in iter::once(' ').chain(name.chars()).zip(name.chars()) {
-        spaced.extend((previous.is_lowercase() && character.is_uppercase()).then_some(' '));
-        spaced.push(character.to_ascii_lowercase());
-    }
-    spaced.split(|character: char| !character.is_alphabetic()).any(|word| words.contains(&word))
-}
-
-fn looks_random(value: &str) -> bool {
-    let has_mixed_case = || {
-        4 * value.matches(char::is_uppercase).count() >= value.len()
-            && value.contains(char::is_lowercase)
-    };
-    value.len() >= 2 * WINDOW
-        && !value.contains(' ')
-        && (value.contains(char::is_numeric) || has_mixed_case())
 }
 
 /// As in `show_password=true`.

@@ -9,7 +9,7 @@ use std::{
 use super::unescaped::Unescaped;
 
 /// Any part of a secret with this many bytes is found.
-pub(super) const WINDOW: usize = 8;
+pub(crate) const WINDOW: usize = 8;
 const SECRET_MIN: usize = 3;
 /// The rest of a longer secret is not indexed.
 const SECRET_MAX: usize = 16 << 10;
@@ -89,12 +89,12 @@ fn has_prefix(set: &BTreeSet<Vec<u8>>, prefix: &[u8]) -> bool {
     set.range(prefix.to_vec()..).next().is_some_and(|next| next.starts_with(prefix))
 }
 
-fn precedes_cut(text: &[u8], end: usize) -> bool {
+pub(super) fn precedes_cut(text: &[u8], end: usize) -> bool {
     let after = text[end..].strip_prefix(b" ").unwrap_or(&text[end..]);
     ELLIPSES.iter().any(|ellipsis| after.starts_with(ellipsis.as_bytes()))
 }
 
-fn follows_cut(text: &[u8], start: usize) -> bool {
+pub(super) fn follows_cut(text: &[u8], start: usize) -> bool {
     let before = text[..start].strip_suffix(b" ").unwrap_or(&text[..start]);
     ELLIPSES.iter().any(|ellipsis| before.ends_with(ellipsis.as_bytes()))
 }

@@ -4,13 +4,13 @@
 use std::{collections::HashSet, ops::Range};
 
 use super::{
-    fields::{SECRET_STEMS, is_secret_name},
     index::WINDOW,
+    naming::{SECRET_STEMS, is_secret_name},
     unescaped::Unescaped,
 };
 
 /// A longer word does not occur by chance.
-const WORD_MAX: usize = 16;
+pub(super) const WORD_MAX: usize = 16;
 const NAMES_MAX: usize = 200_000;
 const NAME_LENGTH_MAX: usize = 64;
 /// How many bytes on each side of a match are considered.

@@ -1,4 +1,4 @@
-//! Recognizes password hashes and encoded values, which no request need have carried.
+//! Recognizes password hashes, the passwords of URLs and encoded values by their form alone.
 
 use std::ops::Range;
 
@@ -35,6 +35,18 @@ pub(super) fn password_hashes(text: &str) -> impl Iterator<Item = Range<usize>> 
         let (_, hash) = words(&text[last..], "$./+=,:").next()?;
         let hash = hash.trim_end_matches([',', '.']);
         Some(last + hash.find(['$', ':'])? + 1..last + hash.len()).filter(|range| !range.is_empty())
+    })
+}
+
+/// Where a text has the password of a URL. A shell's variable in its place is none.
+pub(super) fn url_passwords(text: &str) -> impl Iterator<Item = Range<usize>> {
+    text.match_indices("://").filter_map(|(offset, separator)| {
+        let start = offset + separator.len();
+        let ends_authority = |it: char| it.is_whitespace() || "/?#\"<>".contains(it);
+        let (login, _) = text[start..].split(ends_authority).next()?.rsplit_once('@')?;
+        let (user, password) = login.split_once(':')?;
+        let is_literal = !password.is_empty() && !password.starts_with('$');
+        is_literal.then(|| start + user.len() + 1..start + login.len())
     })
 }
 
