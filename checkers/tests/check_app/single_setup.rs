@@ -29,11 +29,11 @@ async fn assert_one_setup(flags: &str, client: &str, setup: &str, operation: &st
     let script = |body: &str| format!("set -e\n{client}\n{REDIS}\n{body}");
     let project = TempProject::new(&[
         ("setup.sh", &script(&format!("echo run >>runs\n{setup}"))),
-        ("operation.sh", &script(&format!("trap '[ $? = 0 ] || touch failed' EXIT\n{operation}"))),
+        ("operation.sh", &script(operation)),
     ]);
     let flags = format!("{flags} --budget 2 --no-hooks --setup 'sh setup.sh' -- sh operation.sh");
     let output = project.assert_passes(&flags).await;
-    assert!(!project.path().join("failed").exists(), "{flags}: {output}");
+    assert!(output.contains("A succeeds, B succeeds"), "{flags}: {output}");
     assert_eq!(project.read("runs"), "run\n", "{flags}");
 }
 
