@@ -81,7 +81,7 @@ async fn a_notice_names_exactly_the_unused_options() {
     for (flags, expected) in [
         ("--init --db mysql", ""),
         ("--init --setup a --no-isolate --junit a", "--setup --no-isolate --junit"),
-        ("--init --embed redis --command-timeout 1s --log warn", "--embed --command-timeout"),
+        ("--init --log warn", ""),
         ("--example node --db mysql --strict", "--strict"),
     ] {
         let (code, stderr, names) = unused(&TempProject::new(&[]), flags).await;

@@ -22,6 +22,8 @@ impl Secrets {
         let Fields { secrets, cookies, names, .. } = Fields::of(uri, headers, body);
         secrets.iter().for_each(|secret| self.add(secret, Priority::High));
         cookies.iter().for_each(|cookie| self.add(cookie, priority));
-        self.add_names(names.iter().map(String::as_str));
+        // A segment of a path may be the secret of a variable.
+        let names = Vec::from_iter(names.iter().filter(|name| self.mask_variables(name) == **name));
+        self.add_names(names.into_iter().map(String::as_str));
     }
 }
