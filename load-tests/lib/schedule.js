@@ -14,6 +14,9 @@ export const VUS_MAX = 10000;
 /** The stall of k6 that a run should outlast, and the most VUs to spend on that. */
 const STALL_S = 0.2;
 const STALL_VUS_MAX = 500;
+/** A light load can afford to outlast a longer one. */
+const LONG_STALL_S = 0.5;
+const LONG_STALL_VUS_MAX = 100;
 /** With this many iterations per purchase, arrivals have 90% of the variance of a Poisson process. */
 const THINNING = 10;
 /** Skipped iterations cost CPU, so beyond this many a second, only the products are thinned that much. */
@@ -49,7 +52,8 @@ function defaultVus(load) {
   if (!IS_POISSON) return Math.min(VUS_MAX, mean);
   // Random arrivals come in bursts. And after a stall, k6 starts all overdue iterations at once, also those to skip.
   const forBursts = 10 * Math.sqrt(mean);
-  const forStalls = Math.min(STALL_VUS_MAX, rate * iterationsPerPurchase(load) * STALL_S);
+  const perSecond = rate * iterationsPerPurchase(load);
+  const forStalls = Math.max(Math.min(STALL_VUS_MAX, perSecond * STALL_S), Math.min(LONG_STALL_VUS_MAX, perSecond * LONG_STALL_S));
   return Math.min(VUS_MAX, mean + Math.ceil(Math.max(forBursts, forStalls)));
 }
 
