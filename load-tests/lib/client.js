@@ -19,9 +19,6 @@ const TRANSIENT = [409, 429];
 /** The server's idle timeout in seconds, unless its `Keep-Alive` header gives another. */
 const KEEP_ALIVE_S = 60;
 
-/** Without it, a read of the metrics would begin new peaks, and Prometheus would miss those before. */
-const METRICS_QUERY = '?for=page';
-
 /** When this VU last used its connection, and the idle time after which it is not trusted. */
 let lastUsedAt;
 let idleMaxMs;
@@ -80,13 +77,13 @@ export function listStrategies() {
  * several servers behind one port, it is the sum. A second argument selects series by a part of their labels.
  */
 export function readMetrics() {
-  return seriesIn(look('metrics', [METRICS_QUERY])[0].body);
+  return seriesIn(look('metrics')[0].body);
 }
 
 /** The same for a run that can do without them, as behind a proxy that hides the route. */
 export function tryMetrics() {
   const how = { ...params('metrics'), responseCallback: null };
-  const { status, body } = http.get(`${BASE_URL}/metrics${METRICS_QUERY}`, how);
+  const { status, body } = http.get(`${BASE_URL}/metrics`, how);
   return seriesIn((status === 200 && body) || '');
 }
 
