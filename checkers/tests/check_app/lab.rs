@@ -69,8 +69,9 @@ async fn a_purchase_without_a_distributed_lock_fails() {
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
-async fn exhaustive_the_strategies_of_redis_pass() {
-    assert_verdicts(&["naive", "safe", "watchdog", "fenced", "optimistic", "atomic"], "ok").await;
+async fn exhaustive_the_strategies_of_redis_pass_except_naive() {
+    assert_verdicts(&["naive"], "late-release").await;
+    assert_verdicts(&["safe", "watchdog", "fenced", "optimistic", "atomic"], "ok").await;
 }
 
 #[tokio::test]
@@ -98,6 +99,7 @@ async fn the_example_of_the_manual_has_the_faults_of_its_table() {
     let (command, _) = page.split_once("```sh\n").unwrap().1.split_once("```").unwrap();
     let (code, output) = run(shell(command)).await;
     let faults = known_faults("naive").replace(',', ", ");
-    assert!(code == 0 && output.contains(&format!("has faults ({faults})")), "{output}");
-    assert!(page.replace('`', "").contains(&format!("| naive | {faults} |")));
+    let is_reported = |fault| output.contains(&format!("{fault}: FAULT"));
+    assert!(code == 1 && faults.split(", ").all(is_reported), "{output}");
+    assert!(page.replace('`', "").contains(&format!("| naive | {faults} | 1 |")));
 }
