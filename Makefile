@@ -63,12 +63,6 @@ export RUST_BACKTRACE := 0
 export CARGO_PROFILE_DEV_DEBUG ?= $(if $(filter 0,$(RUST_BACKTRACE)),false,line-tables-only)
 export CARGO_INCREMENTAL ?= 0
 
-# Former target names.
-run-all:
-	$(MAKE) run EMBED=all
-servers: install-servers
-test-checkers: test-check test-check-app
-
 # Several parts, so that each takes less than the 40 minutes of scripts/deadline.
 EXHAUSTIVE := test-variants test-check test-check-app test-cases test-client-cases test-kind-cases test-other-cases test-files
 
@@ -231,8 +225,8 @@ bench-scaling: install-backends ## find each strategy's bottleneck, and compare 
 	$(BENCH_TOOLS)
 	target/$(PROFILE)/scaling
 
-.PHONY: help run run-all dashboards dashboards-down servers binary build test-build test test-slow test-current \
-  test-all test-required test-exhaustive test-variants test-check test-check-app test-checkers test-cases \
+.PHONY: help run dashboards dashboards-down binary build test-build test test-slow test-current \
+  test-all test-required test-exhaustive test-variants test-check test-check-app test-cases \
   test-client-cases test-kind-cases test-other-cases test-files case record-case test-current-cases test-nemesis \
   test-packages test-sql-parser lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check \
   test-image nemesis packages soak fuzz docs bench bench-real-bugs bench-instructions bench-locks bench-databases \

@@ -5,11 +5,7 @@
 //! from recorded evidence. `docs/architecture.md` has the map of the packages, the path of a
 //! request, and the invariants.
 
-mod compat;
 pub mod program;
 
-pub use locklab_server::{http, lab, scenario, server, signals, telemetry};
+pub use locklab_server::{http, lab};
 pub use locklab_shop::registry;
-
-#[doc(hidden)]
-pub use self::compat::*;

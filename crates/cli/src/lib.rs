@@ -8,7 +8,6 @@ mod charge;
 mod choose_ttl;
 mod command_groups;
 mod compare;
-mod compat;
 mod config;
 mod embed;
 mod environment;
@@ -216,9 +215,6 @@ pub enum Command {
     /// To read the man page, run `locklab man | man -l -`.
     Man(ManArgs),
 }
-
-#[doc(hidden)]
-pub use self::compat::start_afresh;
 
 #[cfg(test)]
 mod tests {

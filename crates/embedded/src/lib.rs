@@ -6,7 +6,6 @@
 mod account;
 pub mod clean_env;
 pub mod cluster;
-mod compat;
 #[cfg(feature = "etcd")]
 pub mod etcd;
 pub mod fake_clock;
@@ -312,9 +311,6 @@ fn free_address(program: &'static str) -> Result<SocketAddr, EmbeddedError> {
     };
     reserve().map_err(|source| EmbeddedError::Start { program, source })
 }
-
-#[doc(hidden)]
-pub use self::compat::{clock, private};
 
 #[cfg(test)]
 mod tests {

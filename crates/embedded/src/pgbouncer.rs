@@ -138,6 +138,3 @@ async fn is_own_server(pooler: &Embedded, file: &str) -> bool {
     let is_file = |row: &PgRow| has_value(row, "key", "conffile") && has_value(row, "value", file);
     console(pooler, "SHOW CONFIG").await.is_ok_and(|rows| rows.iter().any(is_file))
 }
-
-#[doc(hidden)]
-pub use crate::compat::Lends;

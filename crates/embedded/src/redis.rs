@@ -219,6 +219,3 @@ pub(super) async fn is_own_server(server: &Embedded) -> bool {
     let pid = info.ok().and_then(|info| info.get::<i32>("process_id"));
     pid == Some(server.server.as_raw())
 }
-
-#[doc(hidden)]
-pub use crate::compat::Place;

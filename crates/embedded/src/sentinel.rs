@@ -143,6 +143,3 @@ async fn sentinel(primary: &RedisSpec) -> Result<Embedded, EmbeddedError> {
         Embedded::spawn([], program, address, url, StopMode::Kill, folder, &args).await?;
     sentinel.with_version(programs::version(program)).wait_until_ready(is_own_server).await
 }
-
-#[doc(hidden)]
-pub use crate::compat::Watched;

@@ -134,9 +134,6 @@ pub fn connect_address(listen: SocketAddr) -> SocketAddr {
     SocketAddr::new(ip, listen.port())
 }
 
-#[doc(hidden)]
-pub use crate::compat::nearby;
-
 #[cfg(test)]
 mod tests {
     use super::*;

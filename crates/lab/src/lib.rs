@@ -1,7 +1,6 @@
 //! Startup and shutdown: builds the backends, the shop and the background tasks from the
 //! configuration.
 
-mod compat;
 pub mod error;
 pub mod http_client;
 #[doc(hidden)]
@@ -376,6 +375,3 @@ async fn metrics_upkeep_loop(exporter: Arc<Exporter>) {
         task::spawn_blocking(move || exporter.upkeep()).await.ok();
     }
 }
-
-#[doc(hidden)]
-pub use self::compat::{cli, client};

@@ -47,11 +47,6 @@ pub mod etcd {
     pub use std::convert::Infallible as InvalidEndpoint;
 
     pub use super::feature_disabled::Absent as EtcdClient;
-
-    // Kept for compatibility.
-    #[doc(hidden)]
-    pub const REASON: &str = "built without etcd support. Rebuild with the `etcd` feature, which \
-        is on by default and needs protoc";
 }
 
 /// Placeholders for a build without the `zookeeper` feature.
@@ -61,12 +56,4 @@ pub mod zookeeper {
     pub use std::convert::Infallible as InvalidHosts;
 
     pub use super::feature_disabled::Absent as ZooKeeperClient;
-
-    // Kept for compatibility.
-    #[doc(hidden)]
-    pub const REASON: &str = "built without ZooKeeper support. Rebuild with the `zookeeper` \
-        feature, which is on by default";
 }
-
-#[doc(hidden)]
-pub use crate::compat::standing;

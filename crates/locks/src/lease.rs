@@ -387,6 +387,3 @@ impl Acquired {
         }
     }
 }
-
-#[doc(hidden)]
-pub use crate::compat::keeper;

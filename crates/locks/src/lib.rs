@@ -226,7 +226,6 @@
 pub mod clients;
 #[doc(hidden)]
 pub use locklab_parsers::duration;
-mod compat;
 pub mod error;
 mod facade;
 #[doc(hidden)]
@@ -278,6 +277,3 @@ pub use self::{
     token::OwnerToken,
     wait::{RetryOptions, RetryPolicy},
 };
-
-#[doc(hidden)]
-pub use self::compat::{Release, measure, wires};

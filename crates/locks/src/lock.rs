@@ -382,12 +382,3 @@ pub trait Lock: Waitable {
         None
     }
 }
-
-#[cfg(any(feature = "mysql", feature = "postgres", feature = "redis"))]
-#[doc(hidden)]
-pub use crate::compat::ready;
-#[cfg(feature = "sql")]
-#[doc(hidden)]
-pub use crate::compat::sessions;
-#[doc(hidden)]
-pub use crate::compat::{Queueing, Release};

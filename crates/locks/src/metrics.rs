@@ -159,6 +159,3 @@ macro_rules! definitions {
         pub const DEFINITIONS: &[&$crate::metrics::Definition] = &[$(&$constant),*];
     };
 }
-
-#[doc(hidden)]
-pub use crate::compat::Raised;

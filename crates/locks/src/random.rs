@@ -47,9 +47,6 @@ impl RandomSource {
     }
 }
 
-#[doc(hidden)]
-pub use crate::compat::Source;
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -125,9 +125,6 @@ impl fmt::Debug for OwnerToken {
     }
 }
 
-#[doc(hidden)]
-pub use crate::compat::Token;
-
 #[cfg(test)]
 mod tests {
     use super::*;

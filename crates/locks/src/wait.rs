@@ -225,9 +225,6 @@ pub async fn retry<T, E, F: Future<Output = Result<Option<T>, E>>>(
     }
 }
 
-#[doc(hidden)]
-pub use crate::compat::{Patience, Policy, Tried, line};
-
 #[cfg(test)]
 mod tests {
     use std::collections::HashSet;

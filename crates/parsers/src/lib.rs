@@ -1,6 +1,6 @@
 //! Parsers for the numbers and durations in flags and parameters.
 //!
-//! Internal to Locklab: only the paths under which other packages export these items are stable.
+//! Internal to Locklab, except for the `duration` that `locklab-locks` exports.
 
 pub mod duration;
 pub mod number;

@@ -1,7 +1,6 @@
 //! Scenario reports, rendered as terminal text, JSON or HTML.
 
 pub mod ci;
-mod compat;
 mod export;
 mod headline;
 pub mod html;
@@ -170,9 +169,6 @@ impl Report {
         )
     }
 }
-
-#[doc(hidden)]
-pub use self::compat::{LockDid, Met, draw, held};
 
 #[cfg(test)]
 mod tests {

@@ -104,6 +104,3 @@ pub struct TimeSeries {
     /// Events: the time in seconds from now, and a letter.
     pub marks: Vec<(f64, char)>,
 }
-
-#[doc(hidden)]
-pub use crate::compat::Course;

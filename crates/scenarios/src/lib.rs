@@ -6,7 +6,6 @@ pub mod check;
 pub mod check_app;
 mod check_command;
 mod ci_output;
-mod compat;
 mod isolation;
 
 pub use locklab_experiments::{
@@ -14,6 +13,3 @@ pub use locklab_experiments::{
 };
 #[doc(hidden)]
 pub use locklab_experiments::{run_anomalies, run_pitfalls};
-
-#[doc(hidden)]
-pub use self::compat::Watched;

@@ -203,6 +203,3 @@ async fn drain_later(stop: CancellationToken, draining: CancellationToken, delay
     time::sleep(delay).await;
     draining.cancel();
 }
-
-#[doc(hidden)]
-pub use crate::compat::Lab;

@@ -1,9 +1,7 @@
 //! The server: the router and the web pages ([`http`]), and its processes and signals ([`server`]).
 //!
-//! Internal to Locklab: only the paths under which the package `locklab` exports these items are
-//! stable.
+//! Internal to Locklab.
 
-mod compat;
 pub mod http;
 pub mod lab;
 pub mod scenario;

@@ -1,7 +1,5 @@
 //! Logging, and trace export over OTLP.
 
-mod log_target_aliases;
-
 use std::{
     backtrace::{Backtrace, BacktraceStatus},
     fmt,
@@ -226,7 +224,7 @@ fn log_panic(panic: &PanicHookInfo<'_>) {
 /// Parses the log filter. A word that is not a level, such as `warning`, would be taken as a
 /// target, and would silence everything else, including errors.
 fn filter(text: &str) -> Result<EnvFilter, TelemetryError> {
-    let filter = EnvFilter::try_new(log_target_aliases::with_current_targets(text))?;
+    let filter = EnvFilter::try_new(text)?;
     let is_word = !text.contains([',', '=', '[', ':']) && !text.starts_with("locklab");
     if is_word && text.parse::<LevelFilter>().is_err() {
         return Err(TelemetryError::Level(text.to_owned()));

@@ -282,6 +282,3 @@ impl Backends {
         self.status_from(lock_backend, self.sessions(strategy)?.health()).reason
     }
 }
-
-#[doc(hidden)]
-pub use crate::compat::{Found, rights};

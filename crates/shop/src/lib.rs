@@ -21,7 +21,6 @@
 
 pub mod audit;
 pub mod backends;
-mod compat;
 pub mod history;
 pub mod lock_free;
 pub mod measure;
@@ -37,6 +36,3 @@ pub mod stock;
 pub mod strategy;
 #[doc(hidden)]
 pub mod strategy_key;
-
-#[doc(hidden)]
-pub use self::compat::{run, sell, verdict};

@@ -129,6 +129,3 @@ pub fn note_sales(receipt: &Receipt, recorder: &mut OrderRecorder, since_ns: u64
         note_sale(recorder, (item, since_ns), sold, receipt.lines[item].fencing_token);
     }
 }
-
-#[doc(hidden)]
-pub use crate::compat::{Parts, Sell};

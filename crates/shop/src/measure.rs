@@ -6,6 +6,3 @@ pub mod revision;
 pub mod sample;
 
 pub use locklab_proc as proc;
-
-#[doc(hidden)]
-pub use crate::compat::{definitions, exporter, runtime};

@@ -146,9 +146,6 @@ impl Deref for ExtendedOrder<'_> {
     }
 }
 
-#[doc(hidden)]
-pub use crate::compat::{delivery, holding, offset, recorder};
-
 #[cfg(test)]
 mod tests {
     use std::sync::Arc;

@@ -466,6 +466,3 @@ async fn tally(stock: &dyn Stock, product: &Product) -> Result<Option<Tally>, Ba
         result => result,
     }
 }
-
-#[doc(hidden)]
-pub use crate::compat::{LookError, lately, locks, presence, shelf, term};

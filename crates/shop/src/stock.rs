@@ -24,7 +24,7 @@ use crate::{
         idempotency::{IdempotencyRecord, IdempotencyStore, StoredResult},
         ledger::{Generation, Sale, Sold, StockSnapshot, Tally},
     },
-    strategy::{StrategyId, server::Store},
+    strategy::server::Store,
     strategy_key::StrategyKey,
 };
 use locklab_locks::{error::BackendError, token::OwnerToken};
@@ -205,19 +205,6 @@ pub trait Stock: IdempotencyStore + Send + Sync {
     ///
     /// # Errors
     /// Those of [`Self::write`].
-    #[cfg_attr(clippy, deprecated = "kept only for compatibility")]
-    async fn write_as(
-        &self,
-        strategy: StrategyId,
-        order_id: &OwnerToken,
-        sales: &[Sale<'_>],
-        key: Option<&IdempotencyRecord>,
-    ) -> Result<WriteOutcome, BackendError> {
-        self.write_under(strategy.into(), order_id, sales, key).await
-    }
-
-    /// Like [`Self::write_as`], for any strategy. Internal to Locklab.
-    #[doc(hidden)]
     async fn write_under(
         &self,
         _strategy: StrategyKey,
@@ -233,19 +220,6 @@ pub trait Stock: IdempotencyStore + Send + Sync {
     ///
     /// # Errors
     /// The store could not be read.
-    #[cfg_attr(clippy, deprecated = "kept only for compatibility")]
-    async fn attribute_oversell(
-        &self,
-        seller: StrategyId,
-        product: &Product,
-        sale: &Sold,
-    ) -> Result<Vec<(StrategyId, u64)>, BackendError> {
-        let shares = self.attribute_oversell_under(seller.into(), product, sale).await?;
-        Ok(shares.into_iter().map(|(strategy, units)| (strategy.stand_in(), units)).collect())
-    }
-
-    /// Like [`Self::attribute_oversell`], for any strategy. Internal to Locklab.
-    #[doc(hidden)]
     async fn attribute_oversell_under(
         &self,
         _seller: StrategyKey,
@@ -273,23 +247,10 @@ pub trait Stock: IdempotencyStore + Send + Sync {
     ) -> Result<bool, BackendError>;
 
     /// Like [`Self::raise_bar`], for a token that the lock of `strategy` has issued; see
-    /// [`Self::write_as`].
+    /// [`Self::write_under`].
     ///
     /// # Errors
     /// Those of [`Self::raise_bar`].
-    #[cfg_attr(clippy, deprecated = "kept only for compatibility")]
-    async fn raise_bar_as(
-        &self,
-        strategy: StrategyId,
-        product: &Product,
-        generation: &Generation,
-        token: u64,
-    ) -> Result<bool, BackendError> {
-        self.register_token_under(strategy.into(), product, generation, token).await
-    }
-
-    /// Like [`Self::raise_bar_as`], for any strategy. Internal to Locklab.
-    #[doc(hidden)]
     async fn register_token_under(
         &self,
         _strategy: StrategyKey,
@@ -391,9 +352,6 @@ pub trait Stock: IdempotencyStore + Send + Sync {
         Ok(())
     }
 }
-
-#[doc(hidden)]
-pub use crate::compat::{Evidence, Note, Written, answer, stocks};
 
 #[cfg(test)]
 mod tests {

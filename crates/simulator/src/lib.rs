@@ -5,7 +5,6 @@
 //! The servers are in-process fake Redis servers, each with its own clock.
 
 pub mod cases;
-mod compat;
 pub mod explain;
 pub mod fake_redis;
 mod faulty_lock;
@@ -121,6 +120,3 @@ pub fn explain(
     };
     explain::tell(case, seed, &excluded, mutation)
 }
-
-#[doc(hidden)]
-pub use self::compat::{Blunder, plan, server, story};

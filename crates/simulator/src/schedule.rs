@@ -258,6 +258,3 @@ impl Case {
         buyer
     }
 }
-
-#[doc(hidden)]
-pub use crate::compat::Trouble;

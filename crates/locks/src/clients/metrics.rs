@@ -368,6 +368,3 @@ impl ReplicationMetrics {
         }
     }
 }
-
-#[doc(hidden)]
-pub use crate::compat::Wire;

@@ -314,6 +314,3 @@ impl fmt::Debug for RedisClient {
         f.debug_struct("RedisClient").field("health", &self.health).finish()
     }
 }
-
-#[doc(hidden)]
-pub use crate::compat::{Call, Exclusive, Right, Wakeups};

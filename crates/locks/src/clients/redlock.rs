@@ -464,6 +464,3 @@ impl Node {
         states
     }
 }
-
-#[doc(hidden)]
-pub use crate::compat::Nodes;

@@ -412,6 +412,3 @@ impl SqlClient {
         sessions.now < self.pool_size && sessions.since.elapsed() >= self.timeout
     }
 }
-
-#[doc(hidden)]
-pub use crate::compat::Needs;

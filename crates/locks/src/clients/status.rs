@@ -37,6 +37,3 @@ impl ServerStatus {
         }
     }
 }
-
-#[doc(hidden)]
-pub use crate::compat::Standing;

@@ -310,6 +310,3 @@ fn whole_ms(ttl: Duration) -> Duration {
     let ttl = ttl.min(TIME_MAX);
     Duration::from_millis(ttl.as_millis() as u64).max(Duration::from_millis(1))
 }
-
-#[doc(hidden)]
-pub use crate::compat::{Keeper, Wish};

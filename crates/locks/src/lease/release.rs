@@ -217,9 +217,6 @@ impl Orphan {
     }
 }
 
-#[doc(hidden)]
-pub use crate::compat::Cause;
-
 #[cfg(test)]
 mod tests {
     use super::*;

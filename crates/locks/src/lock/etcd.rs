@@ -52,6 +52,3 @@ mod keys;
 mod protocol;
 
 pub use self::protocol::EtcdLock;
-
-#[doc(hidden)]
-pub use crate::compat::LeaseKey;

@@ -99,9 +99,6 @@ pub trait Holders: Send + Sync {
 /// The maximum number of names per lookup. etcd allows 128 operations per request.
 pub const NAMES_MAX: usize = 100;
 
-#[doc(hidden)]
-pub use crate::compat::Ends;
-
 #[cfg(test)]
 mod tests {
     use super::*;

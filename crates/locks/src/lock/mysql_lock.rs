@@ -316,9 +316,6 @@ impl SessionLockSql for MySqlNamedLock {
     }
 }
 
-#[doc(hidden)]
-pub use crate::compat::Named;
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -374,6 +374,3 @@ impl KeyLockVariant for Safe {}
 
 /// The lock of `safe`.
 pub type SafeLock = KeyLock<Safe>;
-
-#[doc(hidden)]
-pub use crate::compat::Variant;

@@ -430,6 +430,3 @@ impl<W: SessionLockSql + 'static> Holders for SessionLock<W> {
         Ok(found.into_iter().map(holder).collect())
     }
 }
-
-#[doc(hidden)]
-pub use crate::compat::{Seen, Words};

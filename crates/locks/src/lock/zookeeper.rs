@@ -57,6 +57,3 @@ mod protocol;
 mod sequence_numbers;
 
 pub use self::protocol::ZooKeeperLock;
-
-#[doc(hidden)]
-pub use crate::compat::SessionNode;

@@ -218,6 +218,3 @@ impl<K: Clone + Eq + Hash, W, T> Shared<K, W, T> {
 
 #[cfg(test)]
 mod tests;
-
-#[doc(hidden)]
-pub use crate::compat::{Lines, Turn};

@@ -47,6 +47,3 @@ pub const REDIS: &[RequiredCommand] = &[
     ("SUBSCRIBE", 1),
     ("UNSUBSCRIBE", 1),
 ];
-
-#[doc(hidden)]
-pub use crate::compat::{REDIS_WISHES, TO_WATCH};

@@ -345,9 +345,6 @@ impl Drop for OrderRecorder {
     }
 }
 
-#[doc(hidden)]
-pub use crate::compat::Trail;
-
 #[cfg(test)]
 mod tests {
     use locklab_locks::step::Step;

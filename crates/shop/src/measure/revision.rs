@@ -15,6 +15,3 @@ pub fn set(revision: &'static str) {
 pub fn get() -> &'static str {
     REVISION.get().copied().unwrap_or("unknown")
 }
-
-#[doc(hidden)]
-pub use crate::compat::tell;

@@ -134,9 +134,6 @@ impl Drop for LeaseOwnerGuard {
     }
 }
 
-#[doc(hidden)]
-pub use crate::compat::{Holding, Holdings, Holds};
-
 #[cfg(test)]
 mod tests {
     use super::*;

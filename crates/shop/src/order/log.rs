@@ -128,9 +128,6 @@ impl LogRateLimit {
     }
 }
 
-#[doc(hidden)]
-pub use crate::compat::Limit;
-
 #[cfg(test)]
 mod tests {
     use tokio::time::advance;

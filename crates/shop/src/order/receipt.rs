@@ -297,9 +297,6 @@ impl Receipt {
     }
 }
 
-#[doc(hidden)]
-pub use crate::compat::at;
-
 #[cfg(test)]
 mod tests {
     use super::*;

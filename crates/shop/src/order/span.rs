@@ -142,7 +142,3 @@ pub fn acquire(product: &Product) -> Span {
 pub fn release(product: &Product) -> Span {
     trace_span!(target: TARGET, "release", %product)
 }
-
-#[doc(hidden)]
-#[allow(deprecated, reason = "a re-export")]
-pub use crate::compat::purchase;

@@ -295,9 +295,6 @@ impl Drop for Inside<'_> {
     }
 }
 
-#[doc(hidden)]
-pub use crate::compat::Presence;
-
 #[cfg(test)]
 mod tests {
     use tokio::time::advance;

@@ -202,6 +202,3 @@ fn with_backend<T>(
 fn rows(database: &Result<Database, String>, read_mode: ReadMode) -> StrategyImpl {
     with_backend(database, |it| lock_free_impl(Rows::new(Arc::clone(&it.stock), read_mode)))
 }
-
-#[doc(hidden)]
-pub use crate::compat::Method;

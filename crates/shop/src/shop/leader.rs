@@ -210,6 +210,3 @@ impl Shop {
         Ok(outcome)
     }
 }
-
-#[doc(hidden)]
-pub use crate::compat::Career;

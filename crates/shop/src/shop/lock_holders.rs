@@ -384,7 +384,3 @@ impl LockGroup<'_> {
         ListedLock { lock, strategy, strategies }
     }
 }
-
-#[doc(hidden)]
-#[allow(deprecated, reason = "a re-export")]
-pub use crate::compat::{LockSnapshot, LockSnapshot as Locks};

@@ -122,10 +122,6 @@ impl Shop {
     }
 }
 
-#[doc(hidden)]
-#[allow(deprecated, reason = "a re-export")]
-pub use crate::compat::{Latest, RecentProduct, RecentProduct as Lately};
-
 #[cfg(test)]
 mod tests {
     use tokio::time::{Duration, advance};

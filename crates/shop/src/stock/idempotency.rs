@@ -181,9 +181,6 @@ pub trait IdempotencyStore: Send + Sync {
     async fn abandon(&self, key: &IdempotencyRecord) -> Result<(), BackendError>;
 }
 
-#[doc(hidden)]
-pub use crate::compat::{Answer, Answers, Begun, Key};
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -187,9 +187,6 @@ impl Tally {
     }
 }
 
-#[doc(hidden)]
-pub use crate::compat::{Line, Seen};
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -441,9 +441,6 @@ impl Stock for SqlStock {
     }
 }
 
-#[doc(hidden)]
-pub use crate::compat::Reading;
-
 #[cfg(test)]
 mod tests {
     use super::*;
