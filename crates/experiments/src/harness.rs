@@ -124,6 +124,13 @@ impl Harness {
         part: &mut Part,
         claim: &str,
     ) -> bool {
+        // The lock would cut the TTL, and the report would show one that it did not run with.
+        if let Some(max) = self.lab.backends().ttl_max(lock.row()).filter(|max| ttl > *max) {
+            let name = lock.row().name;
+            let fix = format!("Set --ttl to at most {max:?}, or raise --redlock-restart-delay");
+            part.unknown(claim, format!("the TTL is too long for `{name}`. {fix}"));
+            return false;
+        }
         need_ttl(lock, ttl).map_err(|reason| part.unknown(claim, reason)).is_ok()
             && self.allows(lock, part, claim)
     }

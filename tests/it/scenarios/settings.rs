@@ -97,3 +97,12 @@ async fn buyers_with_other_settings_have_their_own_rows() {
     let rows = "1 1ms 400ms none 100ms 2s 10s 0 2 100ms 400ms fixed 20ms 2s 10.4s no limit";
     assert_stated(&["pause", "--lock=safe"], 3, &[("--ttl=400ms", rows)]).await;
 }
+
+/// Redlock would cut it, and the settings would show a TTL that no purchase had.
+#[tokio::test]
+async fn a_ttl_that_the_lock_cannot_have_is_not_measured() {
+    let output = measured(command(&["oversell", "--lock=redlock", "--ttl=61s"])).await;
+    let printed = text(&output.stdout);
+    assert_eq!(output.status.code(), Some(2), "{printed}");
+    assert!(printed.contains("--redlock-restart-delay"), "{printed}");
+}
