@@ -22,7 +22,15 @@ fn only_allowed_files_read_the_environment() {
     for (name, text) in sources() {
         let readers = [
             "crates/cli/src/environment.rs",
+            "crates/cli/src/inherited.rs",
             "crates/embedded/src/clean_env.rs",
+            // A client must honour libpq's variables.
+            "crates/locks/src/clients/sql/connection_url.rs",
+            "checkers/check/src/app/project/server_url.rs",
+            // Whether to isolate or to ask, and which secrets to mask.
+            "crates/scenarios/src/isolation.rs",
+            "checkers/check/src/engine/isolation/settings.rs",
+            "checkers/check/src/engine/secrets/variables.rs",
             "checkers/check/src/app/testbed/environment.rs",
             // Compiled only for tests.
             "checkers/check/src/app/reference.rs",
@@ -48,7 +56,7 @@ fn only_the_facades_depend_on_the_checkers() {
         let dependents = packages.filter(|package| package.contains(&format!("\n \"{name}\",")));
         dependents.filter_map(|package| package.split('"').nth(1)).collect()
     };
-    assert_eq!(dependents("locklab-check"), ["locklab", "locklab-scenarios"]);
+    assert_eq!(dependents("locklab-check"), ["locklab-scenarios"]);
     assert_eq!(dependents("locklab-scenarios"), ["locklab"]);
     assert_eq!(dependents("locklab"), [""; 0]);
     for lab in ["locklab-shop", "locklab-locks"] {
