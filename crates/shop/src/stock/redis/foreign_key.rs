@@ -3,11 +3,11 @@
 use super::idempotency::refused;
 use locklab_locks::error::BackendError;
 
-/// A key that a reset would replace, although nothing shows that it is Locklab's.
+/// Keys that a reset would replace, although nothing shows that they are Locklab's.
 #[derive(Debug, Clone, thiserror::Error)]
 #[error(
-    "Redis has the key {0}, but no Locklab ledger for that product, so the key may be another \
-     application's. Nothing was changed. If it is a leftover, delete it"
+    "Redis has keys of this product but no Locklab ledger, so they may be another application's. \
+     Nothing was changed. If they are leftovers, send Redis `DEL {0}`"
 )]
 pub struct ForeignKey(String);
 

@@ -30,8 +30,8 @@ pub static REGISTER_FENCING_TOKEN: LazyLock<Script> =
     script!("fencing.lua", "register_fencing_token.lua");
 pub static ATTRIBUTE: LazyLock<Script> = script!("attribute.lua");
 pub static TAKE: LazyLock<Script> = script!("take.lua");
-pub static CLOSE: LazyLock<Script> = script!("foreign_key.lua", "close.lua");
-pub static RESET: LazyLock<Script> = script!("foreign_key.lua", "server_id.lua", "reset.lua");
+pub static CLOSE: LazyLock<Script> = script!("foreign_keys.lua", "close.lua");
+pub static RESET: LazyLock<Script> = script!("foreign_keys.lua", "server_id.lua", "reset.lua");
 pub static EXTEND_EXPIRY: LazyLock<Script> = script!("extend_expiry.lua");
 pub static ADMIT: LazyLock<Script> = script!("admit.lua");
 pub static EVICT_HISTORY: LazyLock<Script> = script!("evict_history.lua");

@@ -2,13 +2,13 @@
 --
 -- KEYS  stock, ledger, history, record count
 -- ARGV  none
--- Returns {a key that is not Locklab's or nil, the previous generation or nil}.
+-- Returns {keys that are not Locklab's or nil, the previous generation or nil}.
 
--- luacheck: read globals foreign_key
+-- luacheck: read globals foreign_keys
 
 local _, ledger_key, history_key = unpack(KEYS)
 
-local foreign = foreign_key(unpack(KEYS))
+local foreign = foreign_keys(unpack(KEYS))
 if foreign then return {foreign, false} end
 local generation = redis.call('HGET', ledger_key, 'generation')
 if not generation then return {false, false} end

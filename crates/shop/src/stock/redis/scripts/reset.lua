@@ -3,18 +3,18 @@
 -- KEYS  stock, ledger, history, record count, set of histories
 -- ARGV  stock, random digits for the generation, 'always' or 'if absent',
 --       default idle expiry in ms (0: never), optionally this product's own
--- Returns {a key that is not Locklab's or nil, 1 if the product was put on sale or else 0}.
+-- Returns {keys that are not Locklab's or nil, 1 if the product was put on sale or else 0}.
 --
 -- In a cluster, the last key never exists. While a slot is being moved, its old node would let the
 -- script delete keys, and not set them again. But if a key is missing from the start, the node
 -- rejects the whole script with TRYAGAIN, and the client retries.
 
--- luacheck: read globals foreign_key server_id
+-- luacheck: read globals foreign_keys server_id
 
 local stock_key, ledger_key, history_key, count_key, histories_key = unpack(KEYS)
 local stock, digits, condition, default_keep_ms, own_keep_ms = unpack(ARGV)
 
-local foreign = foreign_key(unpack(KEYS))
+local foreign = foreign_keys(unpack(KEYS))
 if foreign then return {foreign, 0} end
 if condition == 'if absent' and redis.call('EXISTS', ledger_key) == 1 then return {false, 0} end
 -- The new generation keeps the first eight digits of the old one: the product's lineage.
