@@ -157,12 +157,12 @@ fn invalid_flags_name_what_is_valid() {
 }
 
 #[test]
-fn help_lists_the_command_and_warns_of_the_real_redis() {
+fn help_lists_the_command_and_how_to_opt_out_of_isolation() {
     assert!(text(&binary::run(&["--help"]).stdout).contains("\n  check "));
     assert!(text(&binary::run(&["completions", "bash"]).stdout).contains("--patience"));
     for flag in ["-h", "--help"] {
         let help = text(&binary::run(&["check", flag]).stdout);
         let help = help.split_whitespace().collect::<Vec<_>>().join(" ");
-        assert!(help.contains("your real Redis"), "{help}");
+        assert!(help.contains("--no-isolate"), "{help}");
     }
 }

@@ -118,11 +118,8 @@ fn invalid_flags_name_what_is_valid() {
 }
 
 #[test]
-fn help_lists_the_command_and_warns_of_the_real_database() {
+fn help_lists_the_command_and_how_to_opt_out_of_isolation() {
     assert!(text(&binary::run(&["--help"]).stdout).contains("\n  check-app "));
     let help = text(&binary::run(&["check-app", "--help"]).stdout);
-    assert!(
-        help.split_whitespace().collect::<Vec<_>>().join(" ").contains("your real database"),
-        "{help}"
-    );
+    assert!(help.contains("--no-isolate"), "{help}");
 }

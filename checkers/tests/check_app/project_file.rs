@@ -30,7 +30,7 @@ async fn init_writes_a_valid_file_for_each_framework_and_overwrites_none() {
         fs::write(folder.join(marker), "").unwrap();
         assert_eq!(run(in_folder(folder, "--init")).await.0, 0);
         let written = fs::read_to_string(folder.join("locklab.toml")).unwrap();
-        assert!(written.contains(expected) && written.contains("may run twice"), "{written}");
+        assert!(written.contains(expected), "{written}");
         let (code, output) = run(in_folder(folder, "--only other")).await;
         assert!(code == 64 && output.contains("only checkout"), "{output}");
         let (code, output) = run(in_folder(folder, "--init --db mysql")).await;

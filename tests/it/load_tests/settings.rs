@@ -42,12 +42,18 @@ async fn settings_that_are_not_sent_have_the_defaults_of_the_server() {
     let run = k6(&server.url, "smoke-test.js", &[&FILES[..], &["LOCKS=atomic"]].concat()).await;
     let api: Value = serde_json::from_str(&server.get("/openapi.json").await.text).unwrap();
     let parameters = api["paths"]["/purchase"]["get"]["parameters"].as_array().unwrap();
-    for name in ["delay", "ttl", "base"] {
+    for name in ["delay", "ttl"] {
         let parameter = parameters.iter().find(|it| it["name"] == name).unwrap();
         assert_stated(&run, name, parameter["schema"]["default"].to_string().trim_matches('"'));
     }
-    let cap = parameters.iter().find(|it| it["name"] == "cap").unwrap();
-    assert_stated(&run, "cap", cap["description"].as_str().unwrap().split('`').nth(1).unwrap());
+    for name in ["base", "cap"] {
+        let parameter = parameters.iter().find(|it| it["name"] == name).unwrap();
+        assert_stated(
+            &run,
+            name,
+            parameter["description"].as_str().unwrap().split('`').nth(1).unwrap(),
+        );
+    }
     let RetryOptions { policy, wait, max_retries, .. } = RetryOptions::default();
     assert_stated(&run, "retry", policy.name());
     assert_stated(&run, "wait", &format!("{}s", wait.as_secs()));

@@ -272,6 +272,7 @@ async fn fencing_tokens_increase_across_grants() {
             "DEL" => redis.send(&["DEL", "lock:p"]).await,
             "all of the product" => {
                 let () = redis.send(&["DEL", "lock:p", "inventory:p", "ledger:p"]).await;
+                let () = redis.send(&["DEL", "history:p", "recorded:p"]).await;
                 servers[0].reset("p", 9).await;
             }
             _ => {}
@@ -334,7 +335,7 @@ async fn failed_acquire_does_not_affect_the_holder() {
             assert!(pttl_range.contains(&pttl), "{lock}: {pttl} ms left");
         }
         assert_eq!(redis.send::<String>(&["GET", &key]).await, "a stranger", "{lock}");
-        server.reset(lock, 1).await;
+        redis.release(lock).await;
         server.post(&format!("/purchase?product={lock}&lock={lock}")).await.assert_outcome("sold");
     }
 }

@@ -153,7 +153,8 @@ async fn constraint_rejects_oversell_without_both_locks() {
     let server = backends.server(&[REDIS_DOWN, "--postgres-pool-size", "30"]);
     reset(&server, 3).await;
     backends.redis.hang();
-    let buyers = format!("product=p&lock=layered&wait=60s&{NO_ROW}&{}", hold_at("before-write"));
+    let buyers =
+        format!("product=p&lock=layered&wait=60s&retry=none&{NO_ROW}&{}", hold_at("before-write"));
     let (replies, ()) =
         tokio::join!(server.race(BUYERS, &buyers), resume_when_held(&server, BUYERS));
     assert_eq!((count(&replies, "sold"), count(&replies, "conflict")), (3, BUYERS - 3));

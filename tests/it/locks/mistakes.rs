@@ -68,7 +68,8 @@ impl Instances {
         first.reset_for(lock, "p", 1).await;
         let buy = format!("/purchase?product=p&lock={lock}&ttl=60s{query}");
         // Under `layered`, the rival would wait for the row that the held purchase has locked.
-        let rival = if lock == "layered" { format!("{buy}&wait=200ms") } else { buy.clone() };
+        let once = if query.contains("retry=") { "" } else { "&retry=none" };
+        let rival = if lock == "layered" { format!("{buy}&wait=200ms{once}") } else { buy.clone() };
         match mistake {
             "fail-open" => {
                 let holder = Started::new(second, &buy, "read").await;

@@ -120,7 +120,7 @@ async fn expired_default_product_is_recreated() {
     let (redis, server) = Redis::with_server(&[]).await;
     // It is put on sale in the background.
     server.wait_for_sale("/purchase").await;
-    let () = redis.send(&["DEL", "inventory:default", "ledger:default"]).await;
+    let () = redis.send(&["FLUSHALL"]).await;
     let is_restocked = async || server.post("/purchase").await.json["stock_before"] == 100;
     until("it sells from the initial stock again", is_restocked).await;
 }

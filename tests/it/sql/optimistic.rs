@@ -34,7 +34,8 @@ async fn conflicts_are_reported_and_retried() {
     for Strategy { name: lock, .. } in optimistic_strategies() {
         let query = format!("product=p&lock={lock}&wait=60s&{}", hold_at("before-write"));
         server.reset_for(lock, "p", 5).await;
-        let replies = server.in_lockstep(5, 1, server.race(5, &query)).await;
+        let replies =
+            server.in_lockstep(5, 1, server.race(5, &format!("{query}&retry=none"))).await;
         assert_eq!((count(&replies, "sold"), count(&replies, "conflict")), (1, 4), "{lock}");
         server.reset_for(lock, "p", 5).await;
         let query = format!("{query}&retry=jitter&base=20ms&max_retries=1000");

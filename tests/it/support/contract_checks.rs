@@ -47,7 +47,7 @@ async fn reset_product(
 fn race_parameters(row: &Strategy) -> &'static str {
     match row.backend {
         Backend::Redlock => "ttl=60s&wait=60s&retry=jitter&base=20ms&cap=100ms&max_retries=1000",
-        _ => "ttl=60s&wait=60s",
+        _ => "ttl=60s&wait=60s&retry=none",
     }
 }
 
@@ -91,7 +91,7 @@ async fn interleave_two_buyers(servers: [&Server; 2], row: &Strategy) {
     let first = servers[0].hold(&format!("{path}&wait=60s"), step).await;
     let is_excluded = has_lease || row.locks_rows();
     let wait = if is_excluded && row.family == Family::LockFree { "100ms" } else { "60s" };
-    let second = servers[1].post(&format!("{path}&wait={wait}")).await;
+    let second = servers[1].post(&format!("{path}&wait={wait}&retry=none")).await;
     second.assert_outcome(if is_excluded { "busy" } else { "sold" });
     let first = first.resume().await;
     assert_eq!(first.outcome() == "sold", is_excluded, "{product}: {}", first.text);

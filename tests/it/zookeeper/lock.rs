@@ -156,14 +156,13 @@ async fn earlier_waiters_are_served_first() {
     assert_eq!(server.post(BUY).await.outcome(), "sold");
     // The lock of another product is another lock, and what has no number is no contender.
     backends.zookeeper.contend("pp", "x-lock-").await;
-    backends.zookeeper.contend("p", "x-lock-").await;
+    let holder = backends.zookeeper.contend("p", "x-lock-").await;
     let foreign = zookeeper_client::Acls::anyone_all();
     let persistent = zookeeper_client::CreateMode::Persistent.with_acls(foreign);
     client.create("/locklab/p/leases", &[], &persistent).await.unwrap();
     assert_eq!(server.post(BUY).await.outcome(), "busy");
     server.reset("p", 1).await;
-    assert!(backends.zookeeper.nodes("p").await.is_empty(), "a reset removes the holder");
-    assert_eq!(backends.zookeeper.nodes("pp").await.len(), 1, "and leaves the other alone");
+    client.delete(&holder, None).await.expect("a reset leaves another program's node alone");
     client.mkdir("/locklab/p/leases", &persistent).await.unwrap();
     assert_eq!(server.post(BUY).await.outcome(), "sold");
     // These are products, and no names of nodes.
