@@ -91,6 +91,6 @@ async fn no_table_is_created_that_could_not_be_dropped() {
         .await;
     let output = measured(oversell(&mysql, &mysql.url_of(&user), "mysql-row")).await;
     assert_eq!(output.status.code(), Some(2));
-    assert!(text(&output.stdout).contains("Grant DROP"), "{}", text(&output.stdout));
+    assert!(text(&output.stdout).contains("needs DROP"), "{}", text(&output.stdout));
     assert_eq!(tables(&mysql, "%").await, 0);
 }

@@ -217,8 +217,8 @@ async fn drop_tables(
 ) -> Result<(), ServerStatus> {
     connection.run(&private.drop_sql()).await.map_err(|error| match has_code(&error, FORBIDDEN) {
         true => ServerStatus::Refusing(
-            "this database has no Locklab tables, and the user could not drop temporary ones. Grant \
-             DROP on the database, or start `locklab serve` once to create the tables"
+            "the database user needs DROP on the database, to remove the tables of this run. With \
+             the tables that `locklab serve` creates, a race needs none of its own"
                 .into(),
         ),
         false => server_status(&error, Phase::Probe),
