@@ -83,11 +83,11 @@ async fn etcd_with_tls() {
         *etcd.lock() = Some(TlsServer::start(&authority, &certificate, address));
     };
     assert_certificate_errors_are_reported(&server, "etcd", &authority, show).await;
-    for (url, reason) in [
-        (url.clone(), "requires a client certificate"),
-        (url.replace("https:", "http:"), "the server requires TLS"),
+    for (url, ca, reason) in [
+        (url.clone(), authority.ca(), "requires a client certificate"),
+        (url.replace("https:", "http:"), String::new(), "the server requires TLS"),
     ] {
-        let flags = ["--etcd-tls-ca", &authority.ca(), "--etcd-endpoints", &url];
+        let flags = ["--etcd-tls-ca", &ca, "--etcd-endpoints", &url];
         let server = Server::start(&flags);
         server.wait_for_reason("etcd", reason).await;
     }

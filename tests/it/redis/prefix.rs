@@ -41,7 +41,7 @@ async fn nothing_is_outside_of_the_prefix() {
     }
     // Each new history takes the place of one that no client has used for long.
     let full = "for i = 1, 100 do
-        redis.call('ZADD', 'shop:histories', 0, 'shop:history:' .. i)
+        redis.call('ZADD', 'shop:locklab:histories', 0, 'shop:history:' .. i)
         redis.call('RPUSH', 'shop:history:' .. i, 'old') end";
     let () = backends.redis.send(&["EVAL", full, "0"]).await;
     let () = backends
@@ -71,7 +71,7 @@ async fn nothing_is_outside_of_the_prefix() {
     let mut idle: Vec<&str> = permissions.split(" +").filter(|it| !it.starts_with("ACL")).collect();
     idle.retain(|permission| !stats.contains(&format!("cmdstat_{permission}:")));
     assert_eq!(idle, [""; 0]);
-    let histories: usize = backends.redis.send(&["ZCARD", "shop:histories"]).await;
+    let histories: usize = backends.redis.send(&["ZCARD", "shop:locklab:histories"]).await;
     let history_keys: Vec<String> = backends.redis.send(&["KEYS", "shop:history:*"]).await;
     assert_eq!((histories, history_keys.len()), (100, 100));
 

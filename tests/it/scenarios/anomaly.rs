@@ -130,11 +130,14 @@ async fn external_servers_are_used_and_cleaned_up() {
     ])
     .await;
     assert_eq!(code, 0, "{report:#}");
-    assert_eq!(dropped().await, before + 4, "a privilege check and a cleanup for each anomaly");
+    let steps = "a privilege check and a cleanup for each anomaly, and for the lab of a control";
+    assert_eq!(dropped().await, before + 6, "{steps}");
     let remaining =
         "SELECT COUNT(*) FROM information_schema.tables WHERE table_name LIKE '%anomaly%'";
     assert_eq!(postgres.fetch::<i64>(remaining).await, 0);
     assert_eq!(mysql.fetch::<i64>(remaining).await, 0);
+    let tables = "SELECT COUNT(*) FROM information_schema.tables WHERE table_schema = DATABASE()";
+    assert_eq!(mysql.fetch::<i64>(tables).await, 0);
 }
 
 /// A Postgres whose transactions are serializable and write nothing, unless they say otherwise.

@@ -249,8 +249,8 @@ async fn histories_are_bounded_in_number() {
     // As if the clock was set back since. So all are in use when the next purchase is recorded,
     // however long that takes.
     let use_all = async || {
-        let later = "for _, h in ipairs(redis.call('ZRANGE', 'histories', 0, -1)) do \
-                     redis.call('ZADD', 'histories', redis.call('TIME')[1] + 3600, h) end";
+        let later = "for _, h in ipairs(redis.call('ZRANGE', 'locklab:histories', 0, -1)) do \
+                     redis.call('ZADD', 'locklab:histories', redis.call('TIME')[1] + 3600, h) end";
         let () = redis.send(&["EVAL", later, "0"]).await;
     };
     use_all().await;

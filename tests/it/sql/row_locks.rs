@@ -206,7 +206,7 @@ async fn carts_deadlock_as_given_and_never_sorted() {
     for row in row_lock_strategies() {
         let lock = row.name;
         let code = if row.store == Store::MySql { "1213" } else { "40P01" };
-        let replies = carts(&server, 2, &format!("lock={lock}&order=given")).await;
+        let replies = carts(&server, 2, &format!("lock={lock}&order=given&retry=none")).await;
         assert_eq!(count(&replies, "sold"), 1, "{lock}: {replies:?}");
         let victim = replies.into_iter().find(|reply| reply.outcome() != "sold").unwrap();
         let victim = victim.with_status(200).assert_outcome("conflict");
