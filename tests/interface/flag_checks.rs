@@ -146,7 +146,7 @@ fn whether_a_flag_is_used_depends_on_the_others() {
         ("--stock=2 oversell", ""),
         ("--stock=2 pause", "--stock has no effect"),
         ("--servers=2", ""),
-        ("--redis-pool-size=2", "without --redis-mode pooled"),
+        ("oversell --redis-pool-size=2", "without --redis-mode pooled"),
         ("retry --redis-tls-ca=ca.pem", "on an embedded server"),
         ("nemesis --redis-url=redis://127.0.0.1:1", "always chooses and starts its own servers"),
         ("partition --redlock-restart-delay=1s", "Use --restart-delay"),
@@ -170,7 +170,7 @@ fn whether_a_flag_is_used_depends_on_the_others() {
 #[test]
 fn an_unused_flag_that_leaves_the_result_true_is_accepted() {
     assert_errors(&[
-        ("--postgres-pool-size=2 --etcd-timeout=1s --waiter-limit=off", ""),
+        ("--postgres-pool-size=2 --redis-pool-size=2 --etcd-timeout=1s --waiter-limit=off", ""),
         ("--otlp-endpoint= --otlp-sample=0.5", ""),
         ("partition --part=etcd-member --ttl=10s --restart-delay=10s", ""),
         ("oversell --embed= --postgres-url=", ""),

@@ -186,7 +186,10 @@ fn of_backend(id: &str, backends: &[Backend], run: &Workload<'_>) -> Option<Stri
     } else if needs_url && !has_url {
         let fix = if uses_external_backends(command) { ", or set your server's URL" } else { "" };
         Some(format!(" on an embedded server. Remove it{fix}"))
-    } else if id == "redis_pool_size" && config.redis.redis_mode != RedisMode::Pooled {
+    } else if id == "redis_pool_size"
+        && config.redis.redis_mode != RedisMode::Pooled
+        && command != "serve"
+    {
         Some(" without --redis-mode pooled. Add that flag".to_owned())
     } else if id == "redis_ack_timeout"
         && config.redis.redis_replicas_acked == 0
