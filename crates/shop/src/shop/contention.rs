@@ -128,7 +128,7 @@ impl ContentionTracker {
     }
 
     /// Sets the gauges of peaks, for a scrape. A peak is shown from the next call on, however late
-    /// that is, and then for [`PEAK_SHOWN_FOR`].
+    /// that is, and then for a minute.
     pub fn show_peaks(&self) {
         let now = Instant::now();
         for contention in self.strategies.values() {
