@@ -49,7 +49,7 @@ function readText(file) {
   return open(path);
 }
 
-/** The lines of a text, one at a time, so that those that nobody asks for cost nothing. */
+/** The lines of a text, one at a time, so that unread lines cost nothing. */
 class Lines {
   /** @param {string} text */
   constructor(text) {

@@ -2,7 +2,7 @@
 
 use crate::support::{check_app_command::run, temp_project::TempProject};
 
-/// Its lock excludes nobody.
+/// Its lock provides no mutual exclusion.
 const WORKER: &str = r#". ./.env
     echo "with $API_KEY at $BROKER"
     redis-cli --no-auth-warning -u "$REDIS_URL" set "lock:$DEPLOY_TOKEN" "$API_KEY" px 30000

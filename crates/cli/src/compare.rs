@@ -215,7 +215,7 @@ fn given<T: Copy + Send + Sync + 'static>(matches: &ArgMatches, flag: &str) -> V
 /// Parses a rate, also as reports print it: `400/s`.
 fn rate(text: &str) -> Result<f64, String> {
     let text = text.strip_suffix("/s").unwrap_or(text);
-    // Nobody pads a decimal rate to three digits, but many countries write 1500 as 1.500.
+    // A decimal rate is rarely padded to three digits, but many locales write 1500 as 1.500.
     if let Some((whole, fraction)) = text.split_once('.')
         && !whole.is_empty()
         && !whole.starts_with('0')

@@ -38,7 +38,7 @@ pub(super) fn read(text: &str, options: Options<'_>) -> Result<Column, String> {
     let metric = metric.filter(|_| value.is_some() && options.column != Some("value"));
     let index = metric.and(value).map_or_else(|| layout.select(options), Ok)?;
     let mut column = layout.column(index)?;
-    // Before the rows, so that no other flag is asked for in vain.
+    // Before the rows, so that no other flag is requested needlessly.
     column.reject_statistic()?;
     let units = layout.unit_column(index);
     let markers = Marker::among(names.iter().copied().zip(0..));
