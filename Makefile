@@ -167,10 +167,9 @@ test-packages: install-backends install-check packages ## install those packages
 
 # Benchmarks measure the build of `cargo install`. PROFILE=dist selects the published one.
 PROFILE := release
-soak bench bench-locks bench-databases: export PROFILE := $(PROFILE)
-BENCH_BUILD := cargo build --quiet --profile $(PROFILE) --locked
+soak bench: export PROFILE := $(PROFILE)
 # All benchmarks build the same packages, so that they share one build of the dependencies.
-BENCH_TOOLS := $(BENCH_BUILD) --package locklab --package twin --package scaling
+BENCH_TOOLS := cargo build --quiet --profile $(PROFILE) --locked --package locklab --package twin --package scaling
 
 soak: install-backends ## check that memory, file descriptors, connections and waits stay flat under steady load. FOR sets the duration
 	$(BENCH_TOOLS)
@@ -192,8 +191,6 @@ bench-real-bugs: install-backends install-check install-examples test-build ## c
 
 bench: install-backends install-bench ## measure everything in docs/benchmarks.md and docs/overhead.md; OLDER=path also compares another locklab binary
 	$(BENCH_TOOLS)
-	@# A separate workspace, which reuses the build artifacts of this one.
-	$(if $(filter peers,$(PARTS)),$(BENCH_BUILD) --manifest-path benches/peers/Cargo.toml --target-dir target)
 	target/$(PROFILE)/scaling baseline docs/overhead.md
 	target/$(PROFILE)/scaling strategies docs/benchmarks.md
 	@# This also redraws the charts, and updates the README's figures.
@@ -212,22 +209,9 @@ bench-overload: install-bench build ## measure sales from 1 to 9,000 connections
 overload-matrix: install-backends build ## load every strategy and retry policy with 64 and 3,000 clients. It resumes from target/overload-matrix.jsonl
 	python3 -B benches/overload_matrix.py target/release/locklab --results target/overload-matrix.jsonl
 
-bench-locks: install-backends install-bench ## compare the cost of the distributed locks
-	$(BENCH_TOOLS)
-	benches/locks
-
-bench-databases: install-backends install-bench ## compare a Redis lock, database locks, and no lock
-	$(BENCH_TOOLS)
-	benches/databases
-
-bench-scaling: install-backends ## find each strategy's bottleneck, and compare predicted and measured scaling. MINUTES sets the duration
-	@scripts/k6
-	$(BENCH_TOOLS)
-	target/$(PROFILE)/scaling
-
 .PHONY: help run dashboards dashboards-down binary build test-build test test-slow test-current \
   test-all test-required test-exhaustive test-variants test-check test-check-app test-cases \
   test-client-cases test-kind-cases test-other-cases test-files case record-case test-current-cases test-nemesis \
   test-packages test-sql-parser lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check \
-  test-image nemesis packages soak fuzz docs bench bench-real-bugs bench-instructions bench-locks bench-databases \
-  bench-overload overload-matrix bench-scaling test-release-features
+  test-image nemesis packages soak fuzz docs bench bench-real-bugs bench-instructions \
+  bench-overload overload-matrix test-release-features

@@ -161,7 +161,6 @@ install-current: install-backends
 install-bench: install-build
 	@scripts/need redis-server redis-server
 	@scripts/need wrk wrk
-	@scripts/need jq jq
 	@scripts/need curl curl
 
 .PHONY: install-run install-build install-backends install-servers install-browser install-kubernetes \

@@ -10,42 +10,12 @@ use std::{
 };
 
 use locklab_locks::error::Cause;
-use locklab_shop::{
-    measure::{cpu, proc},
-    strategy::Strategy,
-};
+use locklab_shop::{measure::proc, strategy::Strategy};
 use nix::{
     sys::signal::{self, Signal},
     unistd::Pid,
 };
 use tokio::time::Duration;
-
-use crate::{buyers::ClientGroup, model::Site};
-
-/// The time that `--latency` adds to each round trip of a remote deployment.
-pub const REMOTE_LATENCY: Duration = Duration::from_millis(4);
-
-/// A deployment: the number of servers behind one port, with or without added network latency.
-#[derive(Debug, Clone, Copy)]
-pub struct Placement {
-    pub servers: u16,
-    pub is_remote: bool,
-}
-
-/// The deployment that calibrates the model.
-pub const CALIBRATION_PLACEMENT: usize = 0;
-/// The deployment with the most servers.
-pub const LARGEST_PLACEMENT: usize = 3;
-/// The deployment with added latency to the store.
-pub const REMOTE: usize = 4;
-
-pub const PLACEMENTS: [Placement; 5] = [
-    Placement { servers: 1, is_remote: false },
-    Placement { servers: 2, is_remote: false },
-    Placement { servers: 3, is_remote: false },
-    Placement { servers: 4, is_remote: false },
-    Placement { servers: 1, is_remote: true },
-];
 
 /// The variables that name the servers which Locklab prints when it starts.
 const VARIABLES: [(&str, &str); 6] = [
@@ -57,27 +27,9 @@ const VARIABLES: [(&str, &str); 6] = [
     ("mysql", "MYSQL_URL"),
 ];
 
-impl Placement {
-    /// How many of the machine's cores these servers may use: one each, as far as there are any.
-    fn cores(self, machine: u32) -> u32 {
-        u32::from(self.servers).min(machine)
-    }
-
-    /// This deployment as input to the model. The stores and the clients are on the last core.
-    pub fn site(self, machine: u32, buyers: usize) -> Site {
-        let last = 1_u64 << (machine - 1);
-        Site {
-            servers: self.servers.into(),
-            cores: [u64::MAX >> (64 - self.cores(machine)), last, last],
-            buyers: buyers as f64,
-            away: if self.is_remote { REMOTE_LATENCY.as_secs_f64() } else { 0.0 },
-        }
-    }
-}
-
-/// The number of cores, at most 64: the model has a bit for each.
+/// The number of cores.
 pub fn cores() -> Result<u32, Cause> {
-    let cores = u32::try_from(thread::available_parallelism()?.get())?.min(64);
+    let cores = u32::try_from(thread::available_parallelism()?.get())?;
     if cores < 2 {
         return Err("this takes two cores: one for Locklab, and one for everything else".into());
     }
@@ -223,49 +175,5 @@ impl Drop for Locklab {
         // An error means that it has ended already.
         signal::kill(self.pid(), Signal::SIGTERM).ok();
         self.child.wait().ok();
-    }
-}
-
-/// All Locklab deployments, and the backends that they share.
-pub struct Testbed {
-    /// In the order of [`PLACEMENTS`].
-    pub locklabs: Vec<Locklab>,
-    /// The latency of a request that uses no backend.
-    pub idle: f64,
-    /// Only hosts the embedded store and lock service, and takes no load. It stops last.
-    backend_host: Locklab,
-}
-
-impl Testbed {
-    /// Starts the backends of one kind, a Redis, and every deployment.
-    pub async fn start(kind: &str, machine: u32) -> Result<Self, Cause> {
-        let backend_host = Locklab::start(&(machine - 1).to_string(), &["--embed", kind], &[])?;
-        let near = backend_host.variables()?;
-        let away = with_latency(&near, REMOTE_LATENCY);
-        let start = |place: &Placement| {
-            let cores = format!("0-{}", place.cores(machine) - 1);
-            let servers = place.servers.to_string();
-            let uses = if place.is_remote { &away } else { &near };
-            Locklab::start(&cores, &["--servers", &servers], uses)
-        };
-        let locklabs = PLACEMENTS.iter().map(start).collect::<Result<Vec<_>, _>>()?;
-        let mut reader = ClientGroup::connect_all(
-            locklabs[CALIBRATION_PLACEMENT].address,
-            &["/livez".to_owned()],
-        )
-        .await?;
-        let stats = reader.run_for(Duration::from_millis(400)).await?;
-        Ok(Self { locklabs, idle: stats.seconds / stats.responses, backend_host })
-    }
-
-    /// CPU seconds used so far by the first deployment, by the store and lock service, and by the
-    /// clients in this process. NaN if unknown.
-    pub fn cpu_times(&self) -> [f64; 3] {
-        let store = proc::children(self.backend_host.pid()).into_iter().map(proc::cpu).sum();
-        [proc::cpu(self.locklabs[CALIBRATION_PLACEMENT].pid()), store, cpu::here()].map(
-            |cpu_times: Option<Duration>| {
-                cpu_times.map_or(f64::NAN, |cpu_times| cpu_times.as_secs_f64())
-            },
-        )
     }
 }

@@ -27,9 +27,9 @@ use tokio::time::{self, Duration, Instant};
 use crate::{
     buyers::ClientGroup,
     figures::{figure, table},
-    measured::reset,
     servers::Locklab,
     settings, tables,
+    workload::reset,
 };
 
 const EXIT_GROWTH: u8 = 1;

@@ -16,7 +16,7 @@ use tokio::time::Duration;
 use crate::{
     figures::{figure, table},
     ranking::{self, Estimate},
-    servers::{self, Locklab, REMOTE_LATENCY},
+    servers::{self, Locklab},
     settings, tables,
     workload::{Load, Workload, interleave},
 };
@@ -25,7 +25,7 @@ const UNCONTENDED: Load = Load { clients: 32, products: 32 };
 const SINGLE_CLIENT: Load = Load { clients: 1, products: 1 };
 const HOT: Load = Load { clients: 8, products: 1 };
 /// The values of `--latency` for the hot key.
-const LATENCIES: [Duration; 2] = [Duration::from_millis(1), REMOTE_LATENCY];
+const LATENCIES: [Duration; 2] = [Duration::from_millis(1), Duration::from_millis(4)];
 /// It keeps both cores busy, and waits for no disk.
 const REFERENCE: StrategyId = StrategyId::Safe;
 /// Tail latencies and the throughput of remote backends need longer samples than ranks do.

@@ -3,18 +3,17 @@
 use std::net::SocketAddr;
 
 use futures_util::{StreamExt, TryStreamExt, stream};
+use hyper::Method;
+use locklab_lab::http_client;
 use locklab_locks::error::Cause;
 use locklab_shop::{
     measure::{proc, sample::quantile},
-    strategy::Strategy,
+    strategy::{Family, Strategy},
 };
 use nix::unistd::Pid;
 use tokio::time::{self, Duration, Instant};
 
-use crate::{
-    buyers::{ClientGroup, RunStats},
-    measured::{reset, retry_params},
-};
+use crate::buyers::{ClientGroup, RunStats};
 
 /// How long a backend may take to become available.
 const STARTUP: Duration = Duration::from_secs(60);
@@ -186,6 +185,21 @@ pub async fn interleave(
         workloads.reverse();
     }
     Ok(())
+}
+
+/// Resets a product to more stock than a run can sell.
+pub async fn reset(at: SocketAddr, row: &Strategy, product: &str) -> Result<(), Cause> {
+    let path = format!("/reset?lock={}&stock=1000000000&product={product}", row.name);
+    let (status, reason) = http_client::ask(at, Method::GET, &path).await?;
+    if status.is_success() { Ok(()) } else { Err(String::from_utf8_lossy(&reason).into()) }
+}
+
+/// The retry policy on a hot key.
+fn retry_params(row: &Strategy) -> &'static str {
+    match row.family {
+        Family::Lock => "retry=notify",
+        Family::LockFree => "retry=jitter&base=2ms&cap=20ms",
+    }
 }
 
 #[cfg(test)]
