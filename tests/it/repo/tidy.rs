@@ -208,7 +208,6 @@ fn links_resolve() {
         "checkers/check/README.md",
         "tests/README.md",
         "SECURITY.md",
-        "UPGRADING.md",
         "load-tests/README.md",
     ];
     for page in pages.chain(others.map(str::to_owned)) {
