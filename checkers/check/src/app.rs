@@ -45,18 +45,16 @@ use self::{
     search::saved_runs::SavedCheck,
     stages::with_outside_servers,
 };
-#[doc(hidden)]
-pub use self::{
-    project::unused_options::unused_option_notices, proxy::fuzzing,
-    testbed::environment::server_warning, waits::missed_limit,
-};
 pub use self::{
     project::{
         cli_flags::CheckAppArgs, example::write_example, init::write_project_file,
-        settings::Project,
+        settings::Project, unused_options::unused_option_notices,
     },
+    proxy::fuzzing,
     report::document::AppReport,
     stages::Listener,
+    testbed::environment::server_warning,
+    waits::missed_limit,
 };
 use crate::engine::inconclusive::Inconclusive;
 
@@ -81,7 +79,6 @@ pub fn check<'a>(
 ///
 /// # Errors
 /// The runs are not in the present format, or `--accept` cannot write its file.
-#[doc(hidden)]
 pub fn judge_saved_runs(
     project: &Project,
     runs: serde_json::Value,
@@ -100,7 +97,6 @@ pub fn judge_saved_runs(
 ///
 /// # Errors
 /// The runs are not in the present format.
-#[doc(hidden)]
 pub fn plan_saved_recording(
     project: &Project,
     runs: &serde_json::Value,
@@ -112,7 +108,6 @@ pub fn plan_saved_recording(
 }
 
 /// The kind and the id of every verdict, anomaly, gap and excuse, as the JSON has them.
-#[doc(hidden)]
 #[must_use]
 pub fn report_ids() -> Vec<(&'static str, String)> {
     fn ids(kind: &'static str, values: &[impl Serialize]) -> Vec<(&'static str, String)> {
@@ -129,15 +124,7 @@ pub fn report_ids() -> Vec<(&'static str, String)> {
 }
 
 /// Every kind of advice, for Locklab's own tests.
-#[doc(hidden)]
 #[must_use]
 pub fn advice_kinds() -> &'static [&'static str] {
     <diagnosis::explanation::Advice as strum::VariantNames>::VARIANTS
-}
-
-/// The id of every verdict and of every anomaly, as the JSON has them.
-#[doc(hidden)]
-#[must_use]
-pub fn verdicts_and_anomalies() -> serde_json::Value {
-    serde_json::json!([Verdict::value_variants(), Anomaly::VARIANTS])
 }

@@ -13,7 +13,6 @@ use nix::libc;
 const F_SETSIG: libc::c_int = 10;
 
 /// False only for a missing path, a link, or a file that is known to be closed.
-#[doc(hidden)]
 #[must_use]
 pub fn may_be_open(path: &Path) -> bool {
     match path.symlink_metadata() {

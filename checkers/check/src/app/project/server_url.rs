@@ -34,13 +34,13 @@ impl ServerUrl {
             "mysql" | "mariadb" => (Dialect::Mysql, 3306),
             _ => return Err(invalid("has an unknown scheme")),
         };
-        if let Some((setting, remedy)) =
+        if let Some((setting, fix)) =
             secure_settings::unmet(&url, dialect, |name| env::var(name).ok())
         {
             return Err(format!(
                 "{setting} asks for a secure connection to --db-server, but Locklab must read the \
                  statements that it relays, and so has not connected. If the server is disposable, and \
-                 accepts plain connections, {remedy}. Otherwise, omit --db-server"
+                 accepts plain connections, {fix}. Otherwise, omit --db-server"
             ));
         }
         if url.fragment().is_some() || url.path().contains('@') {

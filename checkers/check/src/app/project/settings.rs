@@ -250,7 +250,6 @@ impl Project {
     }
 
     /// Whether a person makes the recording, and so must see its notices.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_recorded_by_hand(&self) -> bool {
         self.recording.as_ref().is_some_and(|recording| recording.client.is_none())

@@ -19,7 +19,7 @@ use crate::{
     engine::inconclusive::{Fallible, Inconclusive},
 };
 
-const REMEDY: &str = "Take the database's name from DATABASE_URL or DB_NAME, and remove any fixed name \
+const FIX: &str = "Take the database's name from DATABASE_URL or DB_NAME, and remove any fixed name \
     from your settings and SQL files. Or omit --db-server, and Locklab starts a server of its own";
 
 /// Lists the server's databases.
@@ -205,7 +205,7 @@ impl ConnectionGuard {
     fn refuse(&self, name: &str, access: Access) -> Refusal {
         self.server.refuse(format!(
             "{} tried to {access} the database `{name}` on the server of --db-server. Locklab \
-             refused that, because the check did not create this database. {REMEDY}",
+             refused that, because the check did not create this database. {FIX}",
             self.client
         ))
     }

@@ -99,7 +99,6 @@ impl AppReport {
     }
 
     /// The kind of the first finding's advice, for Locklab's own tests.
-    #[doc(hidden)]
     #[must_use]
     pub fn advice_kind(&self) -> Option<&'static str> {
         self.content.findings.first()?.advice

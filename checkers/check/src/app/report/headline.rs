@@ -131,13 +131,13 @@ fn possible_race(finding: &FindingContent) -> Option<String> {
 fn unraced(check: &CheckResult<'_>) -> Option<String> {
     let gaps = check.unraced_gaps().into_iter().filter(|gap| !gap.is_accepted);
     let pairs = Vec::from_iter(gaps.map(|gap| gap.requests.join(" + ")));
-    let remedy = match check.project.is_recorded_by_hand() {
+    let fix = match check.project.is_recorded_by_hand() {
         true => "record again, and prepare both requests before you send either",
         false => "add --lockstep",
     };
     (!pairs.is_empty()).then(|| {
         format!(
-            "{} never raced, although both change the same data. To race them, {remedy}. If they \
+            "{} never raced, although both change the same data. To race them, {fix}. If they \
              cannot overlap in production, run once with --accept.",
             list(pairs)
         )
