@@ -1,14 +1,17 @@
 //! Reads process and machine statistics from Linux's `/proc`.
 
-use std::{collections::HashSet, time::Duration};
+use std::{collections::HashSet, io, path::PathBuf, time::Duration};
 
-use nix::{sys::signal::Signal, unistd::Pid};
+use nix::{libc, sys::signal::Signal, unistd::Pid};
 use procfs::{
-    CpuInfo, Current, Meminfo,
+    CpuInfo, Current, CurrentSI, KernelStats, LockType, Meminfo,
+    net::TcpState,
     process::{FDTarget, Process},
     sys::kernel::random,
     ticks_per_second,
 };
+
+use crate::{CpuTicks, TcpSocket};
 
 /// The processor time that a process and its child processes have used so far. Children that have
 /// ended count if the process has waited for them.
@@ -42,18 +45,37 @@ pub fn files(pid: Pid) -> Option<usize> {
     Process::new(pid.as_raw()).and_then(|process| process.fd_count()).ok()
 }
 
-/// The port at the other end of each TCP connection that a process has over IPv4.
+/// The port at the other end of each TCP connection that a process has.
 #[must_use]
 pub fn peers(pid: Pid) -> Option<Vec<u16>> {
-    let process = Process::new(pid.as_raw()).ok()?;
-    let sockets = process.fd().ok()?.filter_map(|file| match file.ok()?.target {
+    let inodes = socket_inodes(pid)?;
+    let own = tcp_sockets(pid).into_iter().filter(|it| inodes.contains(&it.inode));
+    Some(own.map(|it| it.remote_port).collect())
+}
+
+/// The inodes of the sockets that a process has open.
+#[must_use]
+pub fn socket_inodes(pid: Pid) -> Option<HashSet<u64>> {
+    let files = Process::new(pid.as_raw()).and_then(|process| process.fd()).ok()?;
+    let inodes = files.filter_map(|file| match file.ok()?.target {
         FDTarget::Socket(inode) => Some(inode),
         _ => None,
     });
-    let sockets: HashSet<u64> = sockets.collect();
-    // This lists the connections of all processes.
-    let connections = process.tcp().ok()?.into_iter().filter(|it| sockets.contains(&it.inode));
-    Some(connections.map(|it| it.remote_address.port()).collect())
+    Some(inodes.collect())
+}
+
+/// The TCP sockets of all processes in the network namespace of this one.
+#[must_use]
+pub fn tcp_sockets(pid: Pid) -> Vec<TcpSocket> {
+    let Ok(process) = Process::new(pid.as_raw()) else { return Vec::new() };
+    let entries = [process.tcp(), process.tcp6()].into_iter().flatten().flatten();
+    let sockets = entries.map(|entry| TcpSocket {
+        local_port: entry.local_address.port(),
+        remote_port: entry.remote_address.port(),
+        is_listening: entry.state == TcpState::Listen,
+        inode: entry.inode,
+    });
+    sockets.collect()
 }
 
 /// Whether a signal has stopped every thread of a process.
@@ -70,7 +92,51 @@ pub fn is_stopped(pid: Pid) -> bool {
 #[must_use]
 pub fn ignores(signal: Signal) -> bool {
     let status = Process::myself().and_then(|process| process.status());
-    status.is_ok_and(|status| status.sigign & (1 << (signal as u32 - 1)) != 0)
+    status.is_ok_and(|status| contains(status.sigign, signal))
+}
+
+/// Whether a process has a handler for a signal.
+#[must_use]
+pub fn handles(pid: Pid, signal: Signal) -> bool {
+    let status = Process::new(pid.as_raw()).and_then(|process| process.status());
+    status.is_ok_and(|status| contains(status.sigcgt, signal))
+}
+
+fn contains(mask: u64, signal: Signal) -> bool {
+    mask & (1 << (signal as u32 - 1)) != 0
+}
+
+/// The effective capabilities of this process, as a bit mask.
+#[must_use]
+pub fn capabilities() -> Option<u64> {
+    Some(Process::myself().and_then(|process| process.status()).ok()?.capeff)
+}
+
+/// The mount points that this process sees.
+///
+/// # Errors
+/// The kernel's table cannot be read.
+pub fn mount_points() -> io::Result<Vec<PathBuf>> {
+    let mounts = procfs::mounts().map_err(io::Error::other)?;
+    // `procfs` decodes every escape but that of a space.
+    Ok(mounts.iter().map(|mount| mount.fs_file.replace("\\040", " ").into()).collect())
+}
+
+/// The device and the inode of each file that has an `flock`.
+#[must_use]
+pub fn flocked_files() -> HashSet<(u64, u64)> {
+    let locks = procfs::locks().into_iter().flatten().filter(|it| it.lock_type == LockType::FLock);
+    locks.map(|it| (libc::makedev(it.devmaj, it.devmin), it.inode)).collect()
+}
+
+/// The ticks of all cores since the machine started.
+#[must_use]
+pub fn cpu_ticks() -> Option<CpuTicks> {
+    let time = KernelStats::current().ok()?.total;
+    // The time of guests is part of `user` and `nice`.
+    let optional = [time.iowait, time.irq, time.softirq, time.steal].into_iter().flatten();
+    let total = time.user + time.nice + time.system + time.idle + optional.sum::<u64>();
+    Some(CpuTicks { idle: time.idle, total })
 }
 
 /// The model of the processor.
@@ -83,6 +149,12 @@ pub fn processor() -> Option<String> {
 #[must_use]
 pub fn memory_mib() -> Option<u64> {
     Some(Meminfo::current().ok()?.mem_total >> 20)
+}
+
+/// How much memory new programs can use without swapping, in bytes.
+#[must_use]
+pub fn available_memory() -> Option<u64> {
+    Meminfo::current().ok()?.mem_available
 }
 
 /// An id that the machine gets anew at each start.
@@ -114,6 +186,19 @@ mod tests {
     #[test]
     fn a_machine_has_memory_and_was_started() {
         assert!(memory_mib().unwrap() > 100);
+        assert!(available_memory().unwrap() > 1 << 20);
         assert_eq!(boot_id().unwrap().len(), 36);
+    }
+
+    /// `procfs` rejects a whole file if it lacks a field, and the checkers would then go on without
+    /// its values.
+    #[test]
+    fn the_tables_of_this_kernel_are_read() {
+        let CpuTicks { idle, total } = cpu_ticks().unwrap();
+        assert!(idle < total);
+        assert!(capabilities().is_some());
+        // The standard library reports stack overflows from this signal.
+        assert!(handles(Pid::this(), Signal::SIGSEGV) && !handles(Pid::this(), Signal::SIGKILL));
+        assert!(mount_points().unwrap().contains(&PathBuf::from("/proc")));
     }
 }

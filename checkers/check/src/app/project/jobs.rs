@@ -45,12 +45,9 @@ fn fitting(cores: usize, memory: Option<u64>) -> usize {
 
 /// In bytes, within the limit of a container. Only Linux tells.
 fn available_memory() -> Option<u64> {
-    let number = |path: &str, label: &str| -> Option<u64> {
-        fs::read_to_string(path).ok()?.split_once(label)?.1.split_whitespace().next()?.parse().ok()
-    };
     let limits = ["/sys/fs/cgroup/memory.max", "/sys/fs/cgroup/memory/memory.limit_in_bytes"];
-    let free = number("/proc/meminfo", "MemAvailable:").map(|kibibytes| kibibytes << 10);
-    limits.iter().filter_map(|path| number(path, "")).chain(free).min()
+    let limit = |path| fs::read_to_string(path).ok()?.trim().parse().ok();
+    limits.into_iter().filter_map(limit).chain(locklab_proc::available_memory()).min()
 }
 
 #[cfg(test)]

@@ -1,7 +1,8 @@
 //! Finds out which of the user's programs has opened a connection on the loopback interface.
 
-use std::{fs, sync::Arc};
+use std::sync::Arc;
 
+use locklab_proc::{self as proc, TcpSocket};
 use nix::unistd::Pid;
 use parking_lot::Mutex;
 
@@ -29,46 +30,16 @@ pub(super) fn clients(local_port: u16, remote_port: u16) -> Vec<Pid> {
 
 /// The ports at which any process listens. Without `/proc`, there are none.
 pub(crate) fn listening_ports() -> Vec<u16> {
-    sockets(Pid::this()).iter().filter(|it| it.is_listening).map(|it| it.local_port).collect()
+    let sockets = proc::tcp_sockets(Pid::this());
+    sockets.iter().filter(|it| it.is_listening).map(|it| it.local_port).collect()
 }
 
-/// A row of `/proc/net/tcp`.
-struct Socket {
-    local_port: u16,
-    remote_port: u16,
-    is_listening: bool,
-    inode: u64,
-}
-
-impl Socket {
-    fn parse(row: &str) -> Option<Self> {
-        let port = |address: &str| u16::from_str_radix(address.rsplit_once(':')?.1, 16).ok();
-        let mut fields = row.split_ascii_whitespace();
-        Some(Self {
-            local_port: port(fields.nth(1)?)?,
-            remote_port: port(fields.next()?)?,
-            is_listening: fields.next()? == "0A",
-            inode: fields.nth(5)?.parse().ok()?,
-        })
-    }
-}
-
-/// The TCP sockets in the network namespace of a process.
-fn sockets(process: Pid) -> Vec<Socket> {
-    let tables = ["tcp", "tcp6"]
-        .map(|name| fs::read_to_string(format!("/proc/{process}/net/{name}")).unwrap_or_default());
-    tables.iter().flat_map(|table| table.lines()).filter_map(Socket::parse).collect()
-}
-
-fn holders(root: Pid, is_wanted: impl Fn(&Socket) -> bool) -> Vec<Pid> {
-    let wanted = sockets(root).into_iter().filter(is_wanted);
-    let sockets = Vec::from_iter(wanted.map(|socket| format!("socket:[{}]", socket.inode)));
+fn holders(root: Pid, is_wanted: impl Fn(&TcpSocket) -> bool) -> Vec<Pid> {
+    let wanted = Vec::from_iter(proc::tcp_sockets(root).into_iter().filter(is_wanted));
     let mut processes = process_group::with_descendants(root);
     processes.retain(|process| {
-        let files = fs::read_dir(format!("/proc/{process}/fd")).into_iter().flatten().flatten();
-        files
-            .filter_map(|file| fs::read_link(file.path()).ok())
-            .any(|target| sockets.iter().any(|socket| target.as_os_str() == socket.as_str()))
+        let inodes = proc::socket_inodes(*process).unwrap_or_default();
+        wanted.iter().any(|socket| inodes.contains(&socket.inode))
     });
     processes
 }

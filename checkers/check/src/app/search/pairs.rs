@@ -22,7 +22,7 @@ use crate::{
             calibration::Calibration, enqueueing::may_enqueue, expiries::Expiry, runner::Runner,
         },
         search::{
-            bottleneck::{self, CpuTicks},
+            bottleneck,
             job::Job,
             measurement::End,
             schedules::Announce,
@@ -177,7 +177,7 @@ impl<'a> Check<'a> {
     pub(crate) async fn search(&mut self, announce: Announce<'_>) -> Fallible<()> {
         let context = self.context;
         context.start_clock();
-        let ticks = CpuTicks::now();
+        let ticks = locklab_proc::cpu_ticks();
         // A recording has many pairs, so each job takes its own. Otherwise, all jobs share each pair.
         let width = if self.result.recording.is_some() { 1 } else { self.runners.len() };
         let status = Status::new(context, self.runners.len() / width, &self.turns);
@@ -187,9 +187,10 @@ impl<'a> Check<'a> {
         context.within_time(Box::pin(try_join_all(jobs))).await.transpose()?;
         if !self.collect(true) {
             let project = context.project;
-            let ticks = ticks.zip(CpuTicks::now()).filter(|_| project.files.is_empty());
-            let idle =
-                ticks.and_then(|(start, end)| start.idle_cores(&end, jobs::cores(), project.jobs));
+            let ticks = ticks.zip(locklab_proc::cpu_ticks()).filter(|_| project.files.is_empty());
+            let idle = ticks.and_then(|(start, end)| {
+                bottleneck::idle_cores(start, end, jobs::cores(), project.jobs)
+            });
             self.result.testbed.bottleneck =
                 self.runners.iter().find_map(bottleneck::slow_polls).or(idle);
         } else if self.result.recording.is_none() {

@@ -113,10 +113,7 @@ impl Hooks {
 
     /// Whether the process has a handler for the signal.
     pub(crate) fn is_handled(process: Pid) -> bool {
-        let status = fs::read_to_string(format!("/proc/{process}/status")).unwrap_or_default();
-        let mask = status.lines().find_map(|line| line.strip_prefix("SigCgt:"));
-        let mask = mask.and_then(|mask| u64::from_str_radix(mask.trim(), 16).ok());
-        mask.is_some_and(|mask| mask & (1 << (SIGNAL as u32 - 1)) != 0)
+        locklab_proc::handles(process, SIGNAL)
     }
 
     pub(crate) fn request_dump(process: Pid) {

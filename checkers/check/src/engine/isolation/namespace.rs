@@ -60,10 +60,7 @@ pub(super) fn enter_mount() -> Result<(), Failure> {
 
 /// True if that is unknown.
 fn has_net_admin() -> bool {
-    let status = fs::read_to_string("/proc/self/status").unwrap_or_default();
-    let mask = status.lines().find_map(|line| line.strip_prefix("CapEff:"));
-    let mask = mask.and_then(|mask| u64::from_str_radix(mask.trim(), 16).ok());
-    mask.is_none_or(|mask| mask & CAP_NET_ADMIN != 0)
+    locklab_proc::capabilities().is_none_or(|mask| mask & CAP_NET_ADMIN != 0)
 }
 
 /// Moves this thread, and those that it starts, into an empty network. There, the kernel assigns

@@ -77,7 +77,7 @@ pub(super) fn addresses() -> BTreeSet<SocketAddr> {
     known.keys().filter(is_refused).copied().collect()
 }
 
-/// Reads the counter `NoPorts` of UDP.
+/// Reads the counter `NoPorts` of UDP. `procfs` rejects this file on a kernel without UDP-Lite.
 pub(super) fn has_datagram() -> bool {
     let counters = fs::read_to_string("/proc/net/snmp").unwrap_or_default();
     let values = counters.lines().rfind(|it| it.starts_with("Udp: "));

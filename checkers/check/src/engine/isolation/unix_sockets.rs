@@ -25,6 +25,7 @@ const KEPT: [&str; 5] = [
 
 /// Mounts a device over each socket, so that a connection to it is refused.
 pub(super) fn hide() {
+    // `procfs` would cut a path at a space, and reject the whole table for one that is not UTF-8.
     let listed = fs::read("/proc/net/unix").unwrap_or_default();
     let listed = String::from_utf8_lossy(&listed);
     let paths = listed.lines().filter_map(|line| Some(PathBuf::from(&line[line.find('/')?..])));

@@ -87,14 +87,8 @@ impl Overlay {
 
 /// The relative paths of the other mount points in the project, which an overlay would hide.
 fn volumes(Scope { project, folders, .. }: &Scope) -> io::Result<Vec<PathBuf>> {
-    const ESCAPES: [(&str, &str); 4] =
-        [("\\040", " "), ("\\011", "\t"), ("\\012", "\n"), ("\\134", "\\")];
     let mut volumes = Vec::new();
-    for line in fs::read_to_string("/proc/self/mounts")?.lines() {
-        let escaped = line.split(' ').nth(1).unwrap_or_default().to_owned();
-        let path = PathBuf::from(
-            ESCAPES.iter().fold(escaped, |text, (code, own)| text.replace(code, own)),
-        );
+    for path in locklab_proc::mount_points()? {
         let Ok(relative) = path.strip_prefix(project) else { continue };
         if path == *project || folders.iter().any(|folder| path.starts_with(folder)) {
             continue;

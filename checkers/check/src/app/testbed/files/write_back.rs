@@ -13,8 +13,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use locklab_proc::may_be_open;
-use rustix::fs::{major, minor};
+use locklab_proc::{flocked_files, may_be_open};
 
 use super::{
     archive::{self, Archive},
@@ -262,14 +261,10 @@ impl WriteBack<'_> {
     /// The folders of these paths that have an `flock`, on themselves or on one of their files. It
     /// needs no write access, so the commands' own attempt leaves no trace in the overlay.
     fn locked_folders<'p>(&self, paths: &BTreeSet<&'p PathBuf>) -> BTreeSet<&'p Path> {
-        let table = fs::read_to_string("/proc/locks").unwrap_or_default();
-        let locks = table.lines().filter(|line| line.contains("FLOCK"));
-        let ids = BTreeSet::from_iter(locks.filter_map(|line| line.rsplit(' ').nth(2)));
+        let locked = flocked_files();
         let is_locked = |path: &Path| {
-            self.scope.project.join(path).metadata().is_ok_and(|it| {
-                let id = format!("{:02x}:{:02x}:{}", major(it.dev()), minor(it.dev()), it.ino());
-                ids.contains(id.as_str())
-            })
+            let metadata = self.scope.project.join(path).metadata();
+            metadata.is_ok_and(|it| locked.contains(&(it.dev(), it.ino())))
         };
         let mut folders = BTreeSet::from_iter(paths.iter().filter_map(|&path| path.parent()));
         folders.retain(|folder| {
