@@ -7,9 +7,9 @@ use futures_util::future::{join_all, try_join_all};
 use tokio::time;
 
 use super::{
-    Embedded, EmbeddedError, PROBE_TIMEOUT, StopMode, folder, free_address, on_free_ports, programs,
+    Embedded, EmbeddedError, PROBE_TIMEOUT, StopMode, folder, free_address, on_free_ports,
+    programs, random_token,
 };
-use locklab_locks::token::OwnerToken;
 
 const PROGRAM: &str = "etcd";
 /// The name of the user of an embedded cluster, and of the role with its rights.
@@ -32,10 +32,10 @@ pub async fn start(members: usize) -> Result<Vec<Embedded>, EmbeddedError> {
 
 async fn start_once(members: usize) -> Result<Vec<Embedded>, EmbeddedError> {
     // The names of the members contain a random token, so that no other cluster has them.
-    let token = OwnerToken::random();
+    let token = random_token();
     let mut addresses = Vec::with_capacity(members);
     for member in 0..members {
-        let name = format!("{}-{member}", token.as_str());
+        let name = format!("{token}-{member}");
         addresses.push((name, free_address(PROGRAM)?, free_address(PROGRAM)?));
     }
     let cluster: Vec<String> =
@@ -89,8 +89,8 @@ async fn start_once(members: usize) -> Result<Vec<Embedded>, EmbeddedError> {
 /// # Errors
 /// The cluster rejected a command, or did not respond.
 pub async fn close(members: &[Embedded]) -> Result<String, EmbeddedError> {
-    let password = OwnerToken::random();
-    let owner = OwnerToken::random();
+    let password = random_token();
+    let owner = random_token();
     let close = async {
         let urls: Vec<String> = members.iter().map(Embedded::url).collect();
         let mut client = Client::connect(urls, None).await?;
@@ -109,9 +109,9 @@ pub async fn close(members: &[Embedded]) -> Result<String, EmbeddedError> {
         source: io::Error::other(error),
     })?;
     for member in members {
-        member.root_password.get_or_init(|| owner.as_str().to_owned());
+        member.root_password.get_or_init(|| owner.clone());
     }
-    Ok(format!("{USER}:{}", password.as_str()))
+    Ok(format!("{USER}:{password}"))
 }
 
 /// Connects to a member, as `root` if authentication is enabled: since etcd 3.5.28, `Status` and

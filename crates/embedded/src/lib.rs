@@ -289,6 +289,11 @@ async fn on_free_ports<T, F: Future<Output = Result<T, EmbeddedError>>>(
     }
 }
 
+/// 128 unpredictable bits as hexadecimal digits, which need no quoting in URLs, scripts or SQL.
+fn random_token() -> String {
+    format!("{:032x}", rand::random::<u128>())
+}
+
 /// Makes a temporary folder that no other user can open.
 fn folder(program: &'static str) -> Result<TempDir, EmbeddedError> {
     let failed = |source| EmbeddedError::Start { program, source };

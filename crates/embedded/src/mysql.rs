@@ -7,7 +7,6 @@
 
 use std::{io, path::Path};
 
-use locklab_locks::token::OwnerToken;
 use sqlx::{AssertSqlSafe, Connection, Executor, MySqlConnection};
 
 use super::{
@@ -15,7 +14,7 @@ use super::{
     account::Account,
     folder, free_address, on_free_ports,
     programs::{self, Program},
-    snapshot,
+    random_token, snapshot,
 };
 
 const MARIADB: &str = "mariadbd";
@@ -181,7 +180,7 @@ async fn start_once(
     let account = account.unwrap_or(Account::Current);
     let home = account.folder(folder.path()).map_err(failed)?;
     let (script, password, databases) = match origin {
-        Origin::Grant(databases) => (START, OwnerToken::random().as_str().to_owned(), databases),
+        Origin::Grant(databases) => (START, random_token(), databases),
         Origin::Snapshot(snapshot) => {
             snapshot::restore(snapshot, &home, &account).await.map_err(failed)?;
             (RESUME, snapshot::password(snapshot).map_err(failed)?, "")

@@ -13,7 +13,6 @@ use std::{
     process::Stdio,
 };
 
-use locklab_locks::token::OwnerToken;
 use nix::sys::signal::{self, Signal};
 use sqlx::{Connection, Executor, PgConnection};
 use tokio::process::Command;
@@ -23,7 +22,7 @@ use super::{
     account::Account,
     clean_env, folder, free_address, on_free_ports,
     programs::{self, Program},
-    snapshot,
+    random_token, snapshot,
 };
 use locklab_proc as proc;
 
@@ -172,8 +171,7 @@ async fn start_with_rights(
     rights: &str,
     settings: &[&str],
 ) -> Result<Embedded, EmbeddedError> {
-    let password = OwnerToken::random();
-    let password = password.as_str();
+    let password = &*random_token();
     let variables = [("ACCESS", access), ("PASSWORD", password), ("RIGHTS", rights)];
     let variables = variables.map(|(name, value)| (name, value.to_owned())).to_vec();
     let snapshot = None;

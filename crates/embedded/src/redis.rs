@@ -5,13 +5,12 @@ use std::{
     net::{Ipv4Addr, SocketAddr},
 };
 
-use locklab_locks::token::OwnerToken;
 use redis::AsyncConnectionConfig;
 use tokio::time::Duration;
 
 use super::{
     Embedded, EmbeddedError, SOCKET_PATH_MAX, StopMode, folder, free_address, on_free_ports,
-    programs,
+    programs, random_token,
 };
 
 /// The programs that can serve as Redis.
@@ -38,7 +37,7 @@ pub struct RedisSpec {
     /// The address on which it will listen.
     pub address: SocketAddr,
     /// The password for clients. Other users of this machine can reach the port too.
-    pub password: OwnerToken,
+    pub password: String,
     /// Words before the command of the server, such as `env` with its arguments.
     pub through: Vec<String>,
     /// Whether clients on this machine may use the command DEBUG.
@@ -57,7 +56,7 @@ impl RedisSpec {
     /// This address, with a new password.
     #[must_use]
     pub fn at(address: SocketAddr, through: Vec<String>) -> Self {
-        Self { address, password: OwnerToken::random(), through, allows_debug: false }
+        Self { address, password: random_token(), through, allows_debug: false }
     }
 
     /// Another free loopback port, with the same password: for a replica.
@@ -72,7 +71,7 @@ impl RedisSpec {
     #[must_use]
     pub fn url(&self, address: SocketAddr) -> String {
         // With an empty user name, redis-cli would not log in, so the URL names the default user.
-        format!("redis://default:{}@{address}", self.password.as_str())
+        format!("redis://default:{}@{address}", self.password)
     }
 }
 
@@ -136,7 +135,6 @@ pub(super) async fn start_with(spec: &RedisSpec, more: &[&str]) -> Result<Embedd
     let path = folder.path().display().to_string();
     // The password goes into a file, because every user can read the arguments of a program.
     let settings = folder.path().join(CONFIG);
-    let password = password.as_str();
     // Primaries and replicas share the password.
     let written = fs::write(&settings, format!("requirepass {password}\nmasterauth {password}\n"));
     written.map_err(|source| EmbeddedError::Start { program, source })?;

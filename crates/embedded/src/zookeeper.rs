@@ -13,9 +13,8 @@ use zookeeper_client::{Acl, Client, Permission};
 
 use super::{
     Embedded, EmbeddedError, PROBE_TIMEOUT, StopMode, folder, free_address, on_free_ports,
-    programs::parse_version, zookeeper_installation::Installation,
+    programs::parse_version, random_token, zookeeper_installation::Installation,
 };
-use locklab_locks::token::OwnerToken;
 
 const PROGRAM: &str = "java";
 /// The class of the server.
@@ -146,7 +145,7 @@ async fn spawn(
 /// # Errors
 /// The ensemble rejected a command, or did not respond.
 pub async fn close(servers: &[Embedded]) -> Result<String, EmbeddedError> {
-    let login = format!("locklab:{}", OwnerToken::random().as_str());
+    let login = format!("locklab:{}", random_token());
     let hosts: Vec<String> = servers.iter().map(|server| server.address.to_string()).collect();
     let close = async {
         let client = Client::connector().with_auth("digest", login.as_bytes());

@@ -68,7 +68,7 @@ impl Worker {
             ("REDIS_URL", redis.url(address)),
             ("REDIS_HOST", address.ip().to_string()),
             ("REDIS_PORT", address.port().to_string()),
-            ("REDIS_PASSWORD", redis.password.as_str().to_owned()),
+            ("REDIS_PASSWORD", redis.password.clone()),
         ];
         let mut servers = JoinSet::new();
         servers.spawn(redis_proxy::serve(relay, Arc::clone(keyspace), history.clone()));
