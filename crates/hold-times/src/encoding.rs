@@ -1,5 +1,7 @@
 //! Decodes a file to text with `\n` line endings, and one at the end.
 
+use encoding_rs::{UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+
 /// Names the fix for the binary files that people pass by mistake.
 pub(super) fn reject_archives(bytes: &[u8]) -> Result<(), &'static str> {
     match bytes {
@@ -13,17 +15,21 @@ pub(super) fn reject_archives(bytes: &[u8]) -> Result<(), &'static str> {
     }
 }
 
-/// Decodes UTF-8, UTF-16 with or without a byte order mark, and Latin-1, which agrees with
-/// Windows-1252 on every character that a duration can contain.
+/// Decodes UTF-8, UTF-16 with or without a byte order mark, and Windows-1252.
 pub(super) fn decode(bytes: &[u8]) -> Result<String, String> {
-    let text = match bytes {
-        [0xFF, 0xFE, ..] | [1..=0xFF, 0, ..] => utf16(bytes, u16::from_le_bytes),
-        [0xFE, 0xFF, ..] | [0, 1..=0xFF, ..] => utf16(bytes, u16::from_be_bytes),
-        _ => Some(match str::from_utf8(bytes) {
-            Ok(text) => text.to_owned(),
-            Err(_) => bytes.iter().copied().map(char::from).collect(),
-        }),
+    // No statistical detector: `chardetng` takes `750 µs` in Windows-1252 for Big5.
+    let encoding = match bytes {
+        [0xFF, 0xFE, ..] | [1..=0xFF, 0, ..] => UTF_16LE,
+        [0xFE, 0xFF, ..] | [0, 1..=0xFF, ..] => UTF_16BE,
+        _ if str::from_utf8(bytes).is_ok() => UTF_8,
+        _ => WINDOWS_1252,
     };
+    // Unix tools may append a one-byte line feed to UTF-16.
+    let bytes = match bytes.as_chunks::<2>() {
+        (pairs, [b'\n']) if !encoding.is_ascii_compatible() => pairs.as_flattened(),
+        _ => bytes,
+    };
+    let text = encoding.decode_without_bom_handling_and_without_replacement(bytes);
     let text = text.filter(|text| !text.contains('\0'));
     let text = text.ok_or("the file is not UTF-8 or UTF-16 text. Save the file as UTF-8")?;
     // Concatenated files have a byte order mark each, and DOS tools append Ctrl-Z.
@@ -39,9 +45,4 @@ pub(super) fn decode(bytes: &[u8]) -> Result<String, String> {
         normalized.push_str(piece);
     }
     Ok(if normalized.ends_with('\n') { normalized } else { normalized + "\n" })
-}
-
-fn utf16(bytes: &[u8], code_unit: fn([u8; 2]) -> u16) -> Option<String> {
-    let (pairs, [] | [b'\n']) = bytes.as_chunks() else { return None };
-    char::decode_utf16(pairs.iter().copied().map(code_unit)).collect::<Result<_, _>>().ok()
 }

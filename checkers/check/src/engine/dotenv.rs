@@ -5,7 +5,7 @@ const LINE_ENDS: [char; 2] = ['\n', '\r'];
 /// Skips what it does not understand: each framework has its own syntax.
 pub(crate) fn parse(text: &str) -> Vec<(String, String)> {
     let mut variables = Vec::new();
-    let mut rest = text.trim_start_matches('\u{feff}');
+    let mut rest = text;
     while !rest.is_empty() {
         let line = rest.split(LINE_ENDS).next().unwrap_or_default();
         if let Some((left, _)) = line.split_once('=')

@@ -6,7 +6,7 @@ pub(crate) fn has_unreplaced_database(file: &str, environment: &str) -> bool {
         !line.trim().is_empty() && !line.trim().starts_with(['#', '<'])
             || line.trim().starts_with("<<")
     };
-    let lines: Vec<&str> = file.trim_start_matches('\u{feff}').lines().filter(is_content).collect();
+    let lines: Vec<&str> = file.lines().filter(is_content).collect();
     let own = entries(&lines, |line| entry(line).0 == environment);
     // An environment may merge another one that has the databases.
     let all = own.iter().flat_map(|&(key, value)| match (key, value.strip_prefix('*')) {

@@ -305,7 +305,8 @@ mod tests {
     fn every_encoding_and_line_ending_reads_the_same() {
         let windows = format!("\u{feff}{}", SAMPLE.replace('\n', "\r\n"));
         let utf16: Vec<u8> = windows.encode_utf16().flat_map(u16::to_le_bytes).collect();
-        for bytes in [SAMPLE.as_bytes(), windows.as_bytes(), &utf16] {
+        let appended = [&utf16[..], b"\n"].concat();
+        for bytes in [SAMPLE.as_bytes(), windows.as_bytes(), &utf16, &appended] {
             let (file, operations) = parse(&toml_text::decode(NAME, bytes).unwrap()).unwrap();
             assert_eq!(file.setup.unwrap(), "a\nb");
             let actions: Vec<String> = operations.iter().map(|it| it.action.display()).collect();

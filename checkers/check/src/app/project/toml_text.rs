@@ -5,11 +5,12 @@ use std::{
     io::{self, Read},
 };
 
+use encoding_rs::{Encoding, UTF_8};
 use serde::de::DeserializeOwned;
 
 use crate::{
     app::project::toml_depth::{self, DEPTH_MAX},
-    engine::text::shorten,
+    engine::{text::shorten, text_file},
 };
 
 const SIZE_MAX: usize = 1 << 20;
@@ -46,22 +47,18 @@ fn check_depth(name: &str, text: &str) -> Result<(), String> {
     Err(locate(name, text, offset, &cause))
 }
 
-/// PowerShell writes UTF-16 with a byte order mark.
 pub(super) fn decode(name: &str, bytes: &[u8]) -> Result<String, String> {
-    let utf16 = |rest: &[u8], unit: fn([u8; 2]) -> u16| {
-        let units: Vec<u16> = rest.as_chunks().0.iter().copied().map(unit).collect();
-        String::from_utf16_lossy(&units)
-    };
-    let text = match bytes {
-        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
-        _ => str::from_utf8(bytes).map(str::to_owned).map_err(|error| {
-            let line = bytes[..error.valid_up_to()].split(|byte| *byte == b'\n').count();
-            format!("{name}, line {line}: the text is not UTF-8. Save the file as UTF-8")
-        })?,
-    };
+    if let Err(error) = str::from_utf8(bytes)
+        && Encoding::for_bom(bytes).is_none_or(|(encoding, _)| encoding == UTF_8)
+    {
+        let line = bytes[..error.valid_up_to()].split(|byte| *byte == b'\n').count();
+        return Err(format!("{name}, line {line}: the text is not UTF-8. Save the file as UTF-8"));
+    }
+    let text = text_file::decode(bytes);
+    // A one-byte line feed after UTF-16, which Unix tools append, becomes U+FFFD.
+    let text = text.trim_start_matches('\u{feff}').trim_end_matches('\u{fffd}');
     // A carriage return in a multi-line command would reach the shell.
-    Ok(text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n"))
+    Ok(text.replace("\r\n", "\n").replace('\r', "\n"))
 }
 
 pub(super) fn parse<T: DeserializeOwned>(name: &str, text: &str) -> Result<T, String> {

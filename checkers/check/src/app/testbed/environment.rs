@@ -364,7 +364,7 @@ mod tests {
     #[test]
     fn every_url_of_the_user_is_replaced() {
         let (variables, _) = replaced(
-            "\u{feff}export REPLICA='postgresql+asyncpg://real/db'\r\n# A=mysql://real\n\
+            "export REPLICA='postgresql+asyncpg://real/db'\r\n# A=mysql://real\n\
              BROKER = rediss://real/1\nDATABASE_URL=\"mysql://real\"\nJ=jdbc:postgresql://real\nH=http://real",
         );
         assert_eq!(variables["REPLICA"], "postgresql+asyncpg://locklab:p@127.0.0.1:1/locklab");

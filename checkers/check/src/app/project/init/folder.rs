@@ -41,7 +41,8 @@ impl Folder {
         names.iter().copied().find(|name| self.has(name))
     }
 
-    /// A missing file is empty. Without its zero bytes, ASCII in UTF-16 is ASCII.
+    /// A missing file is empty. Without its zero bytes, ASCII in UTF-16 without a byte order mark is
+    /// ASCII.
     pub(super) fn read(&self, name: &str) -> String {
         let text = text_file::read(&format!("{}{name}", self.0));
         text.replace(['\0', '\u{feff}', '\u{fffd}'], "").replace("\r\n", "\n").replace('\r', "\n")
