@@ -36,8 +36,6 @@ const RUNTIME_SHUTDOWN_TIMEOUT: Duration = Duration::from_millis(500);
 /// The runtime is made here and not in `main.rs`, because generic code is compiled where futures
 /// are polled: the binary would compile most of the library a second time.
 pub fn run() -> ExitCode {
-    // This fails only if the caller has already fixed the set of strategies.
-    locklab_shop::registry::register([]).ok();
     revision::set(env!("LOCKLAB_REVISION"));
     locklab_report::html::set_manual(manual_page);
     // The programs under test inherit the environment, and may need variables such as PGHOST.

@@ -29,7 +29,7 @@ mod variables_and_summaries;
 mod verdicts;
 mod your_endpoint;
 
-use locklab_shop::strategy::table::STRATEGIES;
+use locklab_shop::registry::Definition;
 use serde_json::json;
 
 use crate::support::{
@@ -46,11 +46,13 @@ use stub_servers::{Purchase, Stub};
 async fn smoke_buys_once_under_every_strategy() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::full(&[]).await;
-    for strategy in STRATEGIES {
+    for strategy in Definition::standard() {
         server.wait_until_available(strategy.name).await;
     }
     let run = k6(&server.url, "smoke-test.js", &["TTL=30s"]).await.assert_exit_code(0);
-    assert!(run.column("lock").into_iter().eq(STRATEGIES.iter().map(|strategy| strategy.name)));
+    assert!(
+        run.column("lock").into_iter().eq(Definition::standard().map(|strategy| strategy.name))
+    );
     assert!(run.column("purchases").iter().all(|purchases| **purchases == 1), "{}", run.text);
     k6(&server.url, "smoke-test.js", &["LOCKS=safe", "STOCK=0"])
         .await

@@ -26,6 +26,4 @@ mod zookeeper;
 /// Gives the tests the strategies of the binary. This runs before `main`, because the first use of
 /// a strategy fixes the set.
 #[ctor::ctor]
-fn register_bundled_strategies() {
-    locklab_shop::registry::register([]).unwrap();
-}
+fn register_bundled_strategies() {}

@@ -34,8 +34,8 @@ pub async fn run(page: Option<&str>) -> Result<(), Cause> {
     let machine = servers::cores()?;
     servers::pin_to_last_core(machine)?;
     eprintln!("Starting the backends, and warming up the baseline and Locklab…");
-    let mut stores = vec![Id::PostgresRow.row()];
-    stores.extend(older.is_some().then(|| Id::MysqlLock.row()));
+    let mut stores = vec![Id::PostgresRow.definition()];
+    stores.extend(older.is_some().then(|| Id::MysqlLock.definition()));
     let backend_host = Locklab::host(&(machine - 1).to_string(), &stores)?;
     let backends = backend_host.variables()?;
     let locklab = Locklab::start("0", &[], &backends)?;
@@ -85,7 +85,7 @@ async fn prepare(
     for &id in strategies {
         let mut workloads = Vec::new();
         for (label, server) in servers {
-            workloads.push(Workload::prepare(server.target(), id.row(), label, load).await?);
+            workloads.push(Workload::prepare(server.target(), id.definition(), label, load).await?);
         }
         comparisons.push(Comparison(id, workloads));
     }
@@ -106,7 +106,7 @@ fn results(
             let pairs = iter::zip(samples(&workloads[0]), samples(it));
             spread(&pairs.map(|(reference, own)| ratio(*reference, *own)).collect::<Vec<_>>())
         });
-        iter::once(format!("`{}`", id.row().name)).chain(medians).chain(ratios).collect()
+        iter::once(format!("`{}`", id.name())).chain(medians).chain(ratios).collect()
     });
     table(&[&["strategy"], columns].concat(), rows)
 }

@@ -19,7 +19,6 @@ use locklab_locks::error::Cause;
 
 #[tokio::main(flavor = "current_thread")]
 async fn main() -> Result<ExitCode, Cause> {
-    locklab_shop::registry::register([])?;
     let arguments: Vec<String> = env::args().skip(1).collect();
     let arguments: Vec<&str> = arguments.iter().map(String::as_str).collect();
     match arguments[..] {

@@ -10,7 +10,7 @@ use std::{
 };
 
 use locklab_locks::error::Cause;
-use locklab_shop::{measure::proc, strategy::Strategy};
+use locklab_shop::{measure::proc, registry::Definition};
 use nix::{
     sys::signal::{self, Signal},
     unistd::Pid,
@@ -78,7 +78,7 @@ impl Locklab {
     }
 
     /// Starts a Locklab that only hosts the embedded backends of these strategies.
-    pub fn host(cores: &str, strategies: &[&Strategy]) -> Result<Self, Cause> {
+    pub fn host(cores: &str, strategies: &[&Definition]) -> Result<Self, Cause> {
         let kinds = strategies.iter().flat_map(|row| [row.backend, row.store.into()]);
         let kinds: Vec<&str> = kinds.map(Into::into).collect();
         Self::start(cores, &["--embed", &kinds.join(",")], &[])

@@ -3,7 +3,7 @@
 use std::env;
 
 use locklab_locks::error::Cause;
-use locklab_shop::{strategy::Strategy, strategy_key::StrategyKey};
+use locklab_shop::registry::Definition;
 
 pub fn text(name: &str) -> Option<String> {
     env::var(name).ok().filter(|value| !value.is_empty())
@@ -22,12 +22,12 @@ pub fn rounds(default: u32) -> Result<u32, Cause> {
 }
 
 /// The strategies that STRATEGIES names, or else those that `is_default` accepts.
-pub fn strategies(is_default: fn(&Strategy) -> bool) -> Result<Vec<&'static Strategy>, Cause> {
+pub fn strategies(is_default: fn(&Definition) -> bool) -> Result<Vec<&'static Definition>, Cause> {
     let names = text("STRATEGIES");
-    let is_selected = |row: &&Strategy| match &names {
+    let is_selected = |row: &&Definition| match &names {
         Some(names) => names.split_whitespace().any(|name| name == row.name),
         None => is_default(row),
     };
-    let selected: Vec<&Strategy> = StrategyKey::rows().filter(is_selected).collect();
+    let selected: Vec<&Definition> = Definition::all().filter(is_selected).collect();
     if selected.is_empty() { Err("STRATEGIES names no strategy".into()) } else { Ok(selected) }
 }

@@ -18,7 +18,8 @@ use locklab_shop::{
         proc,
         sample::{median, quantile},
     },
-    strategy::{Strategy, StrategyId},
+    registry::Definition,
+    strategy::StrategyId,
 };
 use nix::sys::resource::{Resource, getrlimit, setrlimit};
 use strum::VariantArray;
@@ -108,7 +109,7 @@ async fn measure(page: Option<&str>) -> Result<u8, Cause> {
     if all < DURATION_MIN {
         return Err(format!("FOR must be at least {}s", DURATION_MIN.as_secs()).into());
     }
-    let strategies = settings::strategies(Strategy::is_safe_on_many)?;
+    let strategies = settings::strategies(Definition::is_safe_on_many)?;
     let machine = thread::available_parallelism()?.get();
     let cores = format!("0-{}", machine - 1);
     // Another process hosts the embedded servers, so that they do not count for this one.
@@ -159,7 +160,7 @@ async fn measure(page: Option<&str>) -> Result<u8, Cause> {
 
 /// Connects the clients of a strategy: for each retry policy, one with its own product and one with
 /// a contended product.
-async fn connect_all(locklab: &Locklab, row: &Strategy) -> Result<ClientGroup, Cause> {
+async fn connect_all(locklab: &Locklab, row: &Definition) -> Result<ClientGroup, Cause> {
     let mut paths = Vec::new();
     for policy in RetryPolicy::VARIANTS {
         let retry = policy.name();
@@ -241,7 +242,7 @@ async fn wait(cores: &str, servers: &[(&str, String)]) -> Result<[f64; 3], Cause
     time::sleep(SETTLE_TIME).await;
     let idle = memory(&locklab)?;
     let at = locklab.address;
-    reset(at, StrategyId::Safe.row(), "soak-waiting").await?;
+    reset(at, StrategyId::Safe.definition(), "soak-waiting").await?;
     // The buffers of a connection take memory once a request has used them.
     let clients = (0..WAITING).map(|number| async move {
         time::sleep(Duration::from_millis(number.into())).await;

@@ -9,7 +9,8 @@ use std::path::Path;
 use locklab_locks::error::Cause;
 use locklab_shop::{
     measure::sample::median,
-    strategy::{Strategy, StrategyId, server::Store},
+    registry::Definition,
+    strategy::{StrategyId, server::Store},
 };
 use tokio::time::Duration;
 
@@ -32,7 +33,7 @@ const REFERENCE: StrategyId = StrategyId::Safe;
 const LONG_ROUNDS: u32 = 3;
 
 struct Results {
-    row: &'static Strategy,
+    row: &'static Definition,
     round_trips: u32,
     alone: Workload,
     hot: Workload,
@@ -58,7 +59,7 @@ pub async fn run(page: Option<&str>) -> Result<(), Cause> {
         |latency| Locklab::start("0", &arguments, &servers::with_latency(&backends, latency));
     let away = LATENCIES.into_iter().map(start).collect::<Result<Vec<_>, _>>()?;
     let reference =
-        Workload::prepare(near.target(), REFERENCE.row(), "reference", UNCONTENDED).await?;
+        Workload::prepare(near.target(), REFERENCE.definition(), "reference", UNCONTENDED).await?;
     let mut all = Vec::new();
     let mut uncontended_workloads = Vec::new();
     for &row in &strategies {
@@ -70,7 +71,7 @@ pub async fn run(page: Option<&str>) -> Result<(), Cause> {
         }
         all.push(Results {
             row,
-            round_trips: row.key().details().round_trips,
+            round_trips: row.round_trips,
             alone: Workload::prepare(near.target(), row, "alone", SINGLE_CLIENT).await?,
             hot: Workload::prepare(near.target(), row, "hot", HOT).await?,
             remote,
@@ -128,8 +129,7 @@ fn uncontended(all: &[Results], throughputs: &[Estimate]) -> String {
     let columns = ["p50, ms", "p99, ms", "round trips", "protocol minimum"];
     ranked_table(all, throughputs, &columns, |it| {
         let latencies = [0.5, 0.99].map(|part| figure(it.alone.latency(part)));
-        let counts =
-            [it.round_trips, it.row.key().details().round_trips_needed].map(|it| it.to_string());
+        let counts = [it.round_trips, it.row.round_trips_needed].map(|it| it.to_string());
         [latencies, counts].concat()
     })
 }
@@ -166,7 +166,7 @@ fn ranked_table(
 
 #[cfg(test)]
 mod tests {
-    use locklab_shop::strategy::table::STRATEGIES;
+    use locklab_shop::registry::Definition;
 
     use super::*;
     use crate::page::fill;
@@ -176,7 +176,7 @@ mod tests {
     #[test]
     fn tables_are_sorted_and_show_ties() {
         let all = [StrategyId::Safe, StrategyId::None, StrategyId::PostgresRow].map(|id| Results {
-            row: id.row(),
+            row: id.definition(),
             round_trips: 9,
             alone: Workload::recorded(&[], &[2e-3, 10e-3]),
             hot: Workload::recorded(&[], &[1.6e-3, 8e-3]),
@@ -215,14 +215,15 @@ mod tests {
 
     #[test]
     fn the_page_has_the_round_trips_that_the_tests_assert() {
-        let rows = STRATEGIES.iter().filter(|row| PAGE.contains(&format!("\n| `{}`", row.name)));
+        let rows =
+            Definition::standard().filter(|row| PAGE.contains(&format!("\n| `{}`", row.name)));
         assert!(rows.count() >= 21, "a released strategy has lost its row; run `make bench`");
-        for row in STRATEGIES {
+        for row in Definition::standard() {
             let start = format!("| `{}`", row.name);
             // A new strategy has no row until the next `make bench`.
             let Some(line) = PAGE.lines().find(|line| line.starts_with(&start)) else { continue };
-            let actual = row.key().details().round_trips;
-            let needed = row.key().details().round_trips_needed;
+            let actual = row.round_trips;
+            let needed = row.round_trips_needed;
             let end = format!("| {actual} | {needed} |");
             assert!(line.ends_with(&end), "{start} must end with {end}; run `make bench`");
         }

@@ -8,7 +8,8 @@ use locklab_lab::http_client;
 use locklab_locks::error::Cause;
 use locklab_shop::{
     measure::{proc, sample::quantile},
-    strategy::{Family, Strategy},
+    registry::Definition,
+    strategy::Family,
 };
 use nix::unistd::Pid;
 use tokio::time::{self, Duration, Instant};
@@ -71,7 +72,7 @@ impl Workload {
     /// workloads of a strategy.
     pub async fn prepare(
         (address, server): (SocketAddr, Pid),
-        row: &Strategy,
+        row: &Definition,
         label: &str,
         load: Load,
     ) -> Result<Self, Cause> {
@@ -188,15 +189,15 @@ pub async fn interleave(
 }
 
 /// Resets a product to more stock than a run can sell.
-pub async fn reset(at: SocketAddr, row: &Strategy, product: &str) -> Result<(), Cause> {
+pub async fn reset(at: SocketAddr, row: &Definition, product: &str) -> Result<(), Cause> {
     let path = format!("/reset?lock={}&stock=1000000000&product={product}", row.name);
     let (status, reason) = http_client::ask(at, Method::GET, &path).await?;
     if status.is_success() { Ok(()) } else { Err(String::from_utf8_lossy(&reason).into()) }
 }
 
 /// The retry policy on a hot key.
-fn retry_params(row: &Strategy) -> &'static str {
-    match row.family {
+fn retry_params(row: &Definition) -> &'static str {
+    match row.family() {
         Family::Lock => "retry=notify",
         Family::LockFree => "retry=jitter&base=2ms&cap=20ms",
     }

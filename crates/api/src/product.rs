@@ -29,7 +29,7 @@ use crate::{
     state::ApiState,
 };
 use locklab_shop::{
-    audit::{Audit, Verdict},
+    audit::{Audit, AuditResult},
     product::Product,
     shop::reset::{RemainingHolder, ResetError},
     stock::{AuditInput, ledger::Tally, redis::ForeignKey},
@@ -256,7 +256,7 @@ async fn read_audit(
     (product, mut fields): (Product, Fields<'_>),
 ) -> Result<Json<AuditReply>, Problem> {
     let run_audit = |store, evidence: AuditInput| {
-        (store, Audit { tally: evidence.tally, verdict: Verdict::over(&evidence) })
+        (store, Audit { tally: evidence.tally, verdict: AuditResult::over(&evidence) })
     };
     let result = with_audit_input(app, &product, fields.take(&STORE_STRATEGY)?, run_audit);
     let (store, audit) = result.await?;

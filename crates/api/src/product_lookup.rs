@@ -29,8 +29,10 @@ use crate::{
     state::ApiState,
 };
 use locklab_shop::{
-    product::Product, shop::LookupError, stock::AuditInput, strategy::server::Store,
-    strategy_key::StrategyKey,
+    product::Product,
+    shop::LookupError,
+    stock::AuditInput,
+    strategy::{StrategyId, server::Store},
 };
 
 /// The hint for when one of several stores is down.
@@ -99,10 +101,10 @@ pub fn product_from_query(uri: &Uri, known: Parameters) -> Result<(Product, Fiel
 pub async fn find_store(
     app: &ApiState,
     product: &Product,
-    store_strategy: Option<StrategyKey>,
+    store_strategy: Option<StrategyId>,
 ) -> Result<Store, Problem> {
     require_store(app, store_strategy)?;
-    Ok(app.shop.where_sold(product, store_strategy.map(StrategyKey::stand_in)).await?)
+    Ok(app.shop.where_sold(product, store_strategy).await?)
 }
 
 /// Rejects a strategy whose store is not configured. The error is permanent, so it has no
@@ -110,9 +112,9 @@ pub async fn find_store(
 ///
 /// # Errors
 /// The store of the strategy is not configured.
-pub fn require_store(app: &ApiState, store_strategy: Option<StrategyKey>) -> Result<(), Problem> {
+pub fn require_store(app: &ApiState, store_strategy: Option<StrategyId>) -> Result<(), Problem> {
     let Some(strategy) = store_strategy else { return Ok(()) };
-    let stock = app.shop.stock(strategy.row().store);
+    let stock = app.shop.stock(strategy.definition().store);
     stock.map(|_| ()).map_err(|error| Problem::from(error).permanent())
 }
 
@@ -126,7 +128,7 @@ pub fn require_store(app: &ApiState, store_strategy: Option<StrategyKey>) -> Res
 pub async fn with_audit_input<T: Send + 'static>(
     app: &ApiState,
     product: &Product,
-    store_strategy: Option<StrategyKey>,
+    store_strategy: Option<StrategyId>,
     compute: impl FnOnce(Store, AuditInput) -> T + Send + 'static,
 ) -> Result<T, Problem> {
     let permit = time::timeout(READERS_TIMEOUT, Arc::clone(&app.readers).acquire_owned());
@@ -152,7 +154,7 @@ impl From<LookupError> for Problem {
         match error {
             LookupError::Store(error) => Self::from(error).advise(SINGLE_STORE_HINT),
             LookupError::Ambiguous(_) => {
-                Self::invalid(STORE_STRATEGY.name, error.to_string(), StrategyKey::valid())
+                Self::invalid(STORE_STRATEGY.name, error.to_string(), StrategyId::valid())
             }
         }
     }

@@ -5,7 +5,7 @@ mod cart_items;
 mod lock_params;
 pub mod response;
 
-use std::{borrow::Cow, collections::BTreeMap, str::FromStr, sync::Arc};
+use std::{collections::BTreeMap, str::FromStr, sync::Arc};
 
 use axum::{
     body::Body,
@@ -52,8 +52,9 @@ use locklab_locks::{
     token::OwnerToken,
 };
 use locklab_shop::{
+    mistake::Mistake,
     order::{
-        ExtendedOrder, Order,
+        Order,
         receipt::{Failure, Receipt},
         span,
     },
@@ -61,7 +62,7 @@ use locklab_shop::{
     product::Product,
     run_id::{RUN_ID_PATTERN, RUN_ID_VALID},
     stock::idempotency::{IdempotencyKey, KEY_MAX, KEY_VALID},
-    strategy_key::StrategyKey,
+    strategy::StrategyId,
 };
 
 /// The header that makes a purchase safe to retry.
@@ -134,7 +135,7 @@ pub async fn purchase(
         if error.is_cancelled() {
             return Err(Problem::draining("the server shut down during the purchase"));
         }
-        let lock = in_flight.strategy.row().name;
+        let lock = in_flight.strategy.name();
         tracing::error!(%error, lock, product = %in_flight.product, "purchase task panicked");
         app.shop.metrics().of(in_flight.strategy).purchases[Outcome::Error].increment(1);
         Err(Problem::internal("the purchase failed; see the server log"))
@@ -163,7 +164,7 @@ pub async fn purchase_by_url(
 /// own task, so that this cannot interrupt a critical section. The guards tell it of the
 /// disconnect.
 struct InFlightPurchase {
-    strategy: StrategyKey,
+    strategy: StrategyId,
     product: Product,
     purchase: JoinHandle<Result<Response, Problem>>,
     /// Ends the purchase's wait for a lock.
@@ -221,7 +222,7 @@ fn admit(app: &ApiState, client: Option<&Client>) -> Result<InFlightPermit, Prob
 
 /// A parsed purchase request.
 struct PurchaseRequest {
-    order: ExtendedOrder<'static>,
+    order: Order,
     idempotency_key: Option<IdempotencyKey>,
     is_cart: bool,
     strict: bool,
@@ -241,20 +242,21 @@ impl PurchaseRequest {
         }
         let (items, is_cart) = take_items(fields, strategy)?;
         check_cart(&items, strategy, &app.backends)?;
-        let order = Order {
+        let mut order = Order {
             id: OwnerToken::random(),
             items,
             key: None,
             run_id: header(headers, RUN_ID, RUN_ID_VALID)?,
-            strategy: strategy.stand_in(),
-            elsewhere: None,
+            strategy,
+            store_override: None,
             delay: fields.take_or_default(&DELAY)?.0,
             ttl: ttl(fields, app, strategy)?,
             extensions: extensions(fields, strategy)?,
             patience: retry_options(fields)?,
-            faults: faults(fields, app, headers, strategy)?,
+            faults: Faults::default(),
+            mistake: None,
         };
-        let order = ExtendedOrder::new(strategy, Cow::Owned(order));
+        (order.faults, order.mistake) = faults(fields, app, headers, strategy)?;
         let strict = fields.take_or_default(&STRICT)?;
         let idempotency_key = header(headers, IDEMPOTENCY_KEY, KEY_VALID)?;
         Ok(Self { order, idempotency_key, is_cart, strict, assumed_units })
@@ -271,14 +273,14 @@ impl PurchaseRequest {
         let span_guard = span::Unanswered;
         async move {
             let order = &mut self.order;
-            let (receipt, contended) = match self.idempotency_key.take() {
-                Some(key) => app.shop.execute_idempotent(order, key).await,
-                None => app.shop.execute(order).await,
+            let receipt = match self.idempotency_key.take() {
+                Some(key) => app.shop.purchase_idempotent(order, key).await,
+                None => app.shop.purchase(order).await,
             };
             app.log.record(order, &receipt);
             span::end(&receipt);
             drop((gauge_guard, permit));
-            let reply = self.reply(&app, receipt, contended);
+            let reply = self.reply(&app, receipt);
             match &reply {
                 Ok(response) => span_guard.answer(response.status().as_u16(), ""),
                 Err(problem) => span_guard.answer(problem.status().as_u16(), &problem.detail),
@@ -288,24 +290,18 @@ impl PurchaseRequest {
     }
 
     /// Builds the response from the order's receipt.
-    fn reply(
-        self,
-        app: &ApiState,
-        receipt: Receipt,
-        contended: Option<bool>,
-    ) -> Result<Response, Problem> {
+    fn reply(self, app: &ApiState, receipt: Receipt) -> Result<Response, Problem> {
         let status = status(receipt.outcome, self.strict);
         let is_shed = matches!(receipt.failure, Some(Failure::QueueFull(_)));
         if is_shed || status.is_server_error() {
             let problem = Problem::failed_purchase(self.order.strategy, &receipt);
             let strategy = self.order.strategy;
-            let is_configured = app.backends.has(strategy.row()) && app.shop.has(strategy);
+            let is_configured = app.backends.has(strategy) && app.shop.has(strategy);
             return Err(if is_configured { problem } else { problem.permanent() });
         }
         let is_replayed = receipt.repeated;
         let timing = server_timing(&receipt);
         let mut reply = PurchaseReply::new(&self.order, self.is_cart, receipt);
-        reply.contended = contended;
         reply.understood = self.assumed_units;
         let mut response = (status, Json(reply)).into_response();
         if is_replayed {
@@ -335,14 +331,14 @@ fn faults(
     fields: &mut Fields,
     app: &ApiState,
     headers: &HeaderMap,
-    strategy: StrategyKey,
-) -> Result<Faults, Problem> {
+    strategy: StrategyId,
+) -> Result<(Faults, Option<Mistake>), Problem> {
     let faults: Vec<Fault> = fields.take_all(&FAULT)?;
     let mistake = mistake(fields, strategy)?;
     if !faults.is_empty() || mistake.is_some() {
         require_admin(app.admin_token.as_deref(), headers)?;
     }
-    let row = strategy.row();
+    let row = strategy.definition();
     if let Some(fault) = faults.iter().find(|fault| !row.steps.contains(&fault.step)) {
         let steps: Vec<&str> = row.steps.iter().map(|step| step.name()).collect();
         let name = row.name;
@@ -355,7 +351,7 @@ fn faults(
         );
         return Err(Problem::invalid(FAULT.name, detail, valid));
     }
-    Ok(Faults::with_mistake(faults, mistake, Arc::clone(&app.faults)))
+    Ok((Faults::new(faults, Arc::clone(&app.faults)), mistake))
 }
 
 /// The value of a header, if the request has it. Rejects a value that is not valid, and a repeated

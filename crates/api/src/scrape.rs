@@ -6,13 +6,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use enum_map::EnumMap;
 use strum::VariantArray;
 
-use locklab_locks::{
-    clients::metrics as clients, fault, metrics::Definition, mistake::Mistake, wait::RetryPolicy,
-};
+use locklab_locks::{clients::metrics as clients, fault, metrics::Definition, wait::RetryPolicy};
 use locklab_shop::{
     metrics::definitions as def,
+    mistake::Mistake,
     outcome::Outcome,
-    strategy_key::{StrategyKey, StrategyMap},
+    strategy::{StrategyId, StrategyMap},
 };
 
 /// Puts the value of a series where it belongs.
@@ -315,7 +314,7 @@ impl Scrape {
                 continue;
             };
             for (labels, value) in series(name, metric) {
-                if let Ok(id) = labels.get("lock").parse::<StrategyKey>() {
+                if let Ok(id) = labels.get("lock").parse::<StrategyId>() {
                     read(&mut reading.strategies[id], &labels, value);
                 }
             }
@@ -324,7 +323,7 @@ impl Scrape {
     }
 
     /// What was counted since an earlier reading, for each strategy for which anything was.
-    pub fn since(&self, before: &Self) -> Vec<(StrategyKey, Counts)> {
+    pub fn since(&self, before: &Self) -> Vec<(StrategyId, Counts)> {
         let mut since = self.strategies.clone();
         before.strategies.entries().for_each(|(id, counts)| since[id].add(counts, -1.0));
         since.into_entries().filter(|(_, counts)| !counts.is_empty()).collect()
@@ -367,8 +366,8 @@ mod tests {
     #[test]
     fn scrape_parses_recorded_metrics() {
         let exporter = Exporter::default();
-        let metrics = ShopMetrics::with_registries(exporter.registry(), |_| exporter.registry());
-        let safe = &metrics.strategies[StrategyId::Safe];
+        let metrics = ShopMetrics::new(exporter.registry(), |_| exporter.registry());
+        let safe = metrics.of(StrategyId::Safe);
         safe.purchases[Outcome::Sold].increment(3);
         let before = Scrape::of(&exporter.render_overview());
         safe.purchases[Outcome::Sold].increment(2);

@@ -27,7 +27,10 @@ use locklab_locks::{
     clients::{redis::Prefix, tls::TlsFiles},
     name::Name,
 };
-use locklab_shop::{number, strategy::server::Backend, strategy_key::StrategyKey};
+use locklab_shop::{
+    number,
+    strategy::{StrategyId, server::Backend},
+};
 
 /// The heading, in the help, of flags about the servers that Locklab uses.
 pub(super) const SERVERS: &str = "Backends";
@@ -104,7 +107,7 @@ pub struct Config {
 
     /// The strategies that `--lock` names. The flags of a scenario hold only their stand-ins.
     #[arg(skip)]
-    pub(crate) named_strategies: Vec<StrategyKey>,
+    pub(crate) named_strategies: Vec<StrategyId>,
 
     /// The flags of `advise` that `AdviseArgs` lacks.
     #[arg(skip)]
@@ -386,7 +389,7 @@ impl Config {
     /// Whether this backend is embedded while Redis is not. Its fencing tokens then restart with
     /// each start, while Redis remembers the highest one.
     #[must_use]
-    pub fn counts_anew(&self, backend: Backend) -> bool {
+    pub fn restarts_fencing_tokens(&self, backend: Backend) -> bool {
         let is_private = match backend {
             Backend::Etcd => self.etcd_endpoints.is_empty(),
             Backend::ZooKeeper => self.zookeeper_hosts.is_none(),

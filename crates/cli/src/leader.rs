@@ -50,13 +50,13 @@ pub struct LeaderArgs {
 impl LeaderArgs {
     /// The locks to elect leaders with, each once.
     pub fn locks(&self) -> impl Iterator<Item = StrategyId> {
-        let all = StrategyId::all().filter(|id| ELECTION_STRATEGIES.contains(id));
+        let all = StrategyId::standard().filter(|id| ELECTION_STRATEGIES.contains(id));
         all.filter(|id| self.lock.is_empty() || self.lock.contains(id))
     }
 }
 
 fn election_strategy() -> impl TypedValueParser<Value = StrategyId> {
-    PossibleValuesParser::new(ELECTION_STRATEGIES.map(<&str>::from))
+    PossibleValuesParser::new(ELECTION_STRATEGIES.map(StrategyId::name))
         .try_map(|name| name.parse::<StrategyId>())
 }
 

@@ -10,8 +10,8 @@ use clap::{
 };
 
 use locklab_shop::{
-    strategy::{Expected, Strategy, StrategyId},
-    strategy_key::StrategyKey,
+    registry::Definition,
+    strategy::{Expected, StrategyId},
 };
 
 const FLAG: &str = "lock";
@@ -42,10 +42,10 @@ impl StrategyFilter {
         }
     }
 
-    fn accepts(self, row: &Strategy) -> bool {
+    fn accepts(self, row: &Definition) -> bool {
         match self {
             Self::Any => true,
-            Self::SellsCarts => row.sells_carts,
+            Self::SellsCarts => row.sells_carts(),
             Self::RedisLock => row.has_redis_lock(),
             Self::FixedTtl => {
                 matches!(row.expected, Expected::ExactWithinTtl | Expected::OversellsOrSticks)
@@ -55,21 +55,23 @@ impl StrategyFilter {
 
     /// Parses the name of a released strategy.
     pub(super) fn parser(self) -> ValueParser {
-        self.parser_for(StrategyId::all().map(Into::into).collect())
+        self.parser_for(StrategyId::standard().collect())
     }
 
-    fn parser_for(self, strategies: Vec<StrategyKey>) -> ValueParser {
+    fn parser_for(self, strategies: Vec<StrategyId>) -> ValueParser {
         // These names are hidden values, so that their error can explain the rule.
-        let is_renewed = move |row: &Strategy| self == Self::FixedTtl && row.renews_leases;
-        let rows =
-            strategies.iter().map(|it| it.row()).filter(|row| self.accepts(row) || is_renewed(row));
+        let is_renewed = move |row: &Definition| self == Self::FixedTtl && row.renews_leases;
+        let rows = strategies
+            .iter()
+            .map(|it| it.definition())
+            .filter(|row| self.accepts(row) || is_renewed(row));
         let names = PossibleValuesParser::new(
             rows.map(|row| PossibleValue::new(row.name).hide(is_renewed(row))),
         );
         ValueParser::new(names.try_map(move |name| {
             let strategy =
-                strategies.iter().find(|it| it.row().name == name && !is_renewed(it.row()));
-            strategy.map(|it| it.stand_in()).ok_or(RENEWAL_RULE)
+                strategies.iter().find(|it| it.name() == name && !is_renewed(it.definition()));
+            strategy.copied().ok_or(RENEWAL_RULE)
         }))
     }
 }
@@ -81,14 +83,14 @@ pub fn with_added_strategies(command: Command) -> Command {
     command.mut_subcommands(|scenario| {
         let Some(filter) = StrategyFilter::of(scenario.get_name()) else { return scenario };
         scenario.mut_args(|flag| match flag.get_id() == FLAG {
-            true => flag.value_parser(filter.parser_for(StrategyKey::all().collect())),
+            true => flag.value_parser(filter.parser_for(StrategyId::all().collect())),
             false => flag,
         })
     })
 }
 
 /// The strategies that `--lock` of the subcommand names.
-pub(super) fn named(matches: &ArgMatches) -> Vec<StrategyKey> {
+pub(super) fn named(matches: &ArgMatches) -> Vec<StrategyId> {
     let scenario = matches.subcommand().filter(|(name, _)| StrategyFilter::of(name).is_some());
     let names = scenario.and_then(|(_, flags)| flags.get_raw(FLAG)).into_iter().flatten();
     names.filter_map(|name| name.to_str()?.parse().ok()).collect()

@@ -14,10 +14,10 @@ use tokio::time::Duration;
 
 use locklab_locks::{
     duration::{self, BareUnit, parse_with_unit},
-    mistake::Mistake,
     wait::RetryPolicy,
 };
 use locklab_shop::{
+    mistake::Mistake,
     number,
     stock::{STOCK_MAX, whole_number},
 };

@@ -40,7 +40,7 @@ impl PitfallsArgs {
     /// Whether the strategy's lock is a key in Redis.
     #[must_use]
     pub fn supports(strategy: StrategyId) -> bool {
-        strategy.row().has_redis_lock()
+        strategy.definition().has_redis_lock()
     }
 }
 

@@ -15,8 +15,8 @@ use super::{
         units, work,
     },
 };
-use locklab_locks::{mistake::Mistake, wait::RetryPolicy};
-use locklab_shop::{number, strategy::StrategyId, strategy_key::StrategyKey};
+use locklab_locks::wait::RetryPolicy;
+use locklab_shop::{mistake::Mistake, number, strategy::StrategyId};
 
 /// The largest number of buyers in a race.
 const BUYERS_MAX: u32 = 2_000;
@@ -123,9 +123,9 @@ impl OversellArgs {
     /// The strategies to sell under, each once and in display order. Internal to Locklab.
     #[doc(hidden)]
     #[must_use]
-    pub fn strategies(&self, config: &Config) -> Vec<StrategyKey> {
-        let mut strategies =
-            config.strategies(if self.all { StrategyId::VARIANTS } else { &self.lock });
+    pub fn strategies(&self, config: &Config) -> Vec<StrategyId> {
+        let standard = Vec::from_iter(StrategyId::standard());
+        let mut strategies = config.strategies(if self.all { &standard } else { &self.lock });
         strategies.sort_by_key(|strategy| strategy.index());
         strategies
     }

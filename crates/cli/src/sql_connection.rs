@@ -7,7 +7,10 @@ use super::{
     parsers::{micros, positive_duration},
     secret::Secret,
 };
-use locklab_shop::{number, strategy::server::Backend, strategy_key::StrategyKey};
+use locklab_shop::{
+    number,
+    strategy::{StrategyId, server::Backend},
+};
 
 /// The URLs of SQL databases, and how Locklab connects to them.
 #[derive(Debug, Clone, Args)]
@@ -61,8 +64,8 @@ impl DatabaseArgs {
 /// Whether the strategy's clients wait for their lock on a pooled connection, so that
 /// `--waiter-limit` applies. Internal to Locklab.
 #[must_use]
-pub fn waits_on_connection(strategy: StrategyKey) -> bool {
-    let row = strategy.row();
+pub fn waits_on_connection(strategy: StrategyId) -> bool {
+    let row = strategy.definition();
     match row.has_lock() {
         true => matches!(row.backend, Backend::Postgres | Backend::MySql),
         false => row.locks_rows(),

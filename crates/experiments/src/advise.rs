@@ -85,9 +85,9 @@ impl Document for AdviceReport {
 
     fn result(&self) -> CheckResult {
         if runs_tests(&self.decision, self.is_detailed) {
-            self.report.met()
+            self.report.result()
         } else {
-            CheckResult::Yes
+            CheckResult::Passed
         }
     }
 
@@ -136,9 +136,15 @@ fn runs_tests(decision: &Decision, is_detailed: bool) -> bool {
 /// Says on standard error why checks failed or were not measured, which the summary omits.
 fn explain_failures(report: &Report) {
     let checks = report.parts.iter().flat_map(|part| &part.checks);
-    for check in checks.filter(|check| check.met != CheckResult::Yes) {
-        writeln!(io::stderr(), "locklab: {} ({}): {}", check.met.words(), check.claim, check.seen)
-            .ok();
+    for check in checks.filter(|check| check.result != CheckResult::Passed) {
+        writeln!(
+            io::stderr(),
+            "locklab: {} ({}): {}",
+            check.result.words(),
+            check.claim,
+            check.seen
+        )
+        .ok();
     }
 }
 
@@ -168,7 +174,7 @@ async fn report(
     let advice = &decision.advice;
     let answer = Some(format!("{} {}{assumed}", advice.sentence(), advice.reason));
     let needed = if runs_tests(decision, is_detailed) { needed } else { &[] };
-    let needed = Vec::from_iter(needed.iter().copied().map(Into::into));
+    let needed = Vec::from_iter(needed.iter().copied());
     flags::require_use(&config.advise, &needed, decision).map_err(ScenarioError::Usage)?;
     if needed.is_empty() {
         return Ok((Report { answer, parts, ..Report::new("advise") }, None));
@@ -191,7 +197,7 @@ async fn report(
     let mut results = Vec::new();
     let mut tested = None;
     for &lock in &strategies {
-        progress.set_message(format!("Testing `{}`", lock.row().name));
+        progress.set_message(format!("Testing `{}`", lock.name()));
         let settings = Settings::default();
         let measure = settings.record(measurements::measure(&harness, case, lock, seed));
         let Some((mut part, measurement)) = harness.until_stopped(measure).await else { break };
@@ -204,7 +210,7 @@ async fn report(
         progress.tick();
     }
     if strategies.is_empty() {
-        progress.set_message(format!("Pausing the `{}` holder", control.row().name));
+        progress.set_message(format!("Pausing the `{}` holder", control.name()));
         report.parts.extend(harness.until_stopped(measurements::control(&harness, control)).await);
     } else {
         let fits = assessments.iter().filter(|(_, assessment)| assessment.is_ok()).count();
@@ -216,12 +222,12 @@ async fn report(
 
 /// The tests of a strategy in one sentence. `None` if one of them could not be measured.
 fn test_result(lock: StrategyId, part: &Part, measurement: &Measurement) -> Option<String> {
-    let name = lock.row().name;
-    let has = |met| part.checks.iter().any(|check| check.met == met);
-    if has(CheckResult::No) {
+    let name = lock.name();
+    let has = |result| part.checks.iter().any(|check| check.result == result);
+    if has(CheckResult::Failed) {
         return Some(format!("FAIL: `{name}` did not behave as expected."));
     }
-    let race = measurement.race.as_ref().filter(|_| !has(CheckResult::Unknown))?;
+    let race = measurement.race.as_ref().filter(|_| !has(CheckResult::Inconclusive))?;
     Some(format!("No oversell in {} sales with `{name}`.", race.sold))
 }
 
@@ -269,8 +275,8 @@ fn suitable_strategies_part(assessments: &[(StrategyId, Fit)]) -> Part {
     let mut guarantees = Vec::new();
     for (id, assessment) in assessments {
         let Ok(reason) = assessment else { continue };
-        let row = id.row();
-        let kind = match row.family {
+        let row = id.definition();
+        let kind = match row.family() {
             Family::Lock => "lock",
             Family::LockFree if row.locks_rows() => "row lock",
             Family::LockFree => "no lock",
@@ -292,7 +298,7 @@ fn suitable_strategies_part(assessments: &[(StrategyId, Fit)]) -> Part {
 fn rejected_strategies_part(assessments: &[(StrategyId, Fit)]) -> Part {
     let rows = assessments.iter().filter_map(|(id, assessment)| {
         let reason = assessment.as_ref().err()?;
-        Some(vec![id.row().name.to_owned(), reason.clone()])
+        Some(vec![id.name().to_owned(), reason.clone()])
     });
     let mut part = Part::new("Strategies that do not fit");
     part.table("Reasons", &["strategy", "why it does not fit"], rows.collect());
@@ -324,15 +330,15 @@ fn row(lock: StrategyId, measurement: &Measurement) -> Vec<String> {
         _ => "–".to_owned(),
     };
     vec![
-        lock.row().name.to_owned(),
+        lock.name().to_owned(),
         number(|it| it.sold.to_string()),
         number(|it| (it.oversold + it.lost_updates).to_string()),
         number(|it| format!("{:.0}", it.sold_per_s)),
         number(p99),
         match measurement.paused {
-            Some(CheckResult::Yes) => "no oversell",
-            Some(CheckResult::No) => "FAIL",
-            Some(CheckResult::Unknown) => "not measured",
+            Some(CheckResult::Passed) => "no oversell",
+            Some(CheckResult::Failed) => "FAIL",
+            Some(CheckResult::Inconclusive) => "not measured",
             None => "no guarantee",
         }
         .to_owned(),

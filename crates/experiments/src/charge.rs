@@ -58,14 +58,14 @@ pub async fn run(config: &Config, args: &ChargeArgs) -> Result<Report, ScenarioE
     let mut report = harness.report("charge", Some(args.seed)).await;
     let bar = Progress::spinner("Reserving and charging");
     let parts = join_all(STORES.map(async |id| {
-        let store = id.row().store;
+        let store = id.definition().store;
         let stock = counted(args.stock, "unit", "units");
         let mut part = Part::new(format!(
             "{}: {} buyers reserve and then pay, {stock} in stock",
             store.name(),
             args.concurrency
         ));
-        if harness.allows(id.into(), &mut part, "every unit is paid for or back in stock")
+        if harness.allows(id, &mut part, "every unit is paid for or back in stock")
             && let Err(error) = run_store(&harness, store, args, &mut part).await
         {
             part.unknown("the scenario runs to completion", error);
@@ -103,7 +103,7 @@ async fn run_store(
     let left = sold.left;
     let paid = sold.paid;
     let tally = Tally { initial: units, stock: left, sold: paid };
-    part.did(store.name(), LockOutcome::of(&tally, left + paid == units, false));
+    part.record_outcome(store.name(), LockOutcome::of(&tally, left + paid == units, false));
     judge(part, units, &sold, &unexpiring);
     let outcomes = [
         OrderOutcome::Paid,
@@ -297,7 +297,7 @@ mod tests {
         let unexpiring = SaleResult { left: 0, paid: 1, buyers: Vec::new() };
         let mut part = Part::new("a store");
         judge(&mut part, 2, &SaleResult { left, paid, buyers }, &unexpiring);
-        part.checks.into_iter().map(|check| (check.seen, check.met)).collect()
+        part.checks.into_iter().map(|check| (check.seen, check.result)).collect()
     }
 
     #[test]
@@ -307,26 +307,26 @@ mod tests {
             "3 buyers were charged: 1 got a unit, and 2 got a refund",
             "of 2 units, 1 is neither paid for nor in stock",
         ];
-        assert_eq!(checks(1, 1), expected.map(|seen| (seen.to_owned(), CheckResult::Yes)));
+        assert_eq!(checks(1, 1), expected.map(|seen| (seen.to_owned(), CheckResult::Passed)));
     }
 
     #[test]
     fn control_without_an_abandoned_order_is_unknown() {
         for (outcome, expected) in [
-            (OrderOutcome::SoldOut, CheckResult::Unknown),
-            (OrderOutcome::Vanished, CheckResult::No),
+            (OrderOutcome::SoldOut, CheckResult::Inconclusive),
+            (OrderOutcome::Vanished, CheckResult::Failed),
         ] {
             let buyers = vec![(BuyerBehavior::Vanishes, outcome)];
             let sale = SaleResult { left: 0, paid: 1, buyers };
             let mut part = Part::new("a store");
             judge(&mut part, 1, &sale, &sale);
-            assert_eq!(part.checks[2].met, expected);
+            assert_eq!(part.checks[2].result, expected);
         }
     }
 
     #[test]
     fn charge_with_neither_or_both_fails() {
-        assert_eq!(checks(2, 0)[1].1, CheckResult::No, "neither a unit nor a refund");
-        assert_eq!(checks(0, 2)[1].1, CheckResult::No, "both a unit and a refund");
+        assert_eq!(checks(2, 0)[1].1, CheckResult::Failed, "neither a unit nor a refund");
+        assert_eq!(checks(0, 2)[1].1, CheckResult::Failed, "both a unit and a refund");
     }
 }

@@ -88,7 +88,7 @@ async fn choose(
             trials.push((label, ttl, None));
             continue;
         }
-        bar.set_message(format!("Testing `{}` with a TTL of {ttl:?}", lock.row().name));
+        bar.set_message(format!("Testing `{}` with a TTL of {ttl:?}", lock.name()));
         let count = args.purchases as usize * WORKS_PER_UNIT;
         let works = match source {
             Source::Sampled(work) => work.draw(count, &mut rng),
@@ -149,7 +149,7 @@ async fn measured(
     works: Vec<Duration>,
 ) -> Result<(Samples, Part), ScenarioError> {
     let lock = harness.config.strategy(args.lock);
-    let name = lock.row().name;
+    let name = lock.name();
     let _spinner = Progress::spinner(format!("Measuring {} purchases with `{name}`", args.samples));
     let purchases = workloads::measure(harness, lock, &works, args.concurrency).await?;
     let is_stopped = harness.config.stop.is_cancelled();

@@ -38,7 +38,7 @@ use super::{
 use locklab_cli::{CompareArgs, Config, each_once};
 use locklab_locks::wait::RetryPolicy;
 use locklab_report::{Part, Report};
-use locklab_shop::strategy_key::StrategyKey;
+use locklab_shop::strategy::StrategyId;
 
 pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, ScenarioError> {
     let locks = config.strategies(&args.lock);
@@ -63,7 +63,8 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, Scenario
             true => vec![policies::usual(&harness, lock).await],
             false => policies::listed(args, lock),
         };
-        let claim = checks::guarantee(lock, &load, &policies).in_benchmark(lock.row()).claim();
+        let claim =
+            checks::guarantee(lock, &load, &policies).in_benchmark(lock.definition()).claim();
         if harness.allows_ttl(lock, load.ttl, &mut part, claim) {
             cells.extend(policies.iter().map(|&policy| Cell { lock, policy }));
             let load = sweep.as_ref().map_or(load, |_| sweep::warm_up_load(load));
@@ -136,7 +137,7 @@ pub fn records(duration: Duration) -> u32 {
 /// Runs one purchase per client, to open connections before measuring.
 pub async fn warm_up(
     harness: &Harness,
-    lock: StrategyKey,
+    lock: StrategyId,
     load: &Load,
 ) -> Result<(), ScenarioError> {
     let cell = Cell { lock, policy: RetryPolicy::Fixed };
@@ -152,7 +153,7 @@ async fn measure(
     loads: &[(Load, Settings)],
     (runs, seed): (u32, u64),
     cells: &[Cell],
-) -> (Vec<Sample>, Vec<(StrategyKey, String)>) {
+) -> (Vec<Sample>, Vec<(StrategyId, String)>) {
     let mut cells: Vec<(Cell, &(Load, Settings))> =
         cells.iter().flat_map(|&cell| loads.iter().map(move |load| (cell, load))).collect();
     let mut samples = Vec::new();
@@ -165,9 +166,9 @@ async fn measure(
     for (run, seed) in (1..).zip(seeds) {
         cells.shuffle(&mut rng);
         for &(cell, (load, settings)) in &cells {
-            let name = match cell.lock.row().heeds_retry() {
+            let name = match cell.lock.definition().uses_retry_policy() {
                 true => cell.name(),
-                false => cell.lock.row().name.to_owned(),
+                false => cell.lock.name().to_owned(),
             };
             let name =
                 name + &sweep.map(|it| format!(" at {}", it.axis.words(load))).unwrap_or_default();
@@ -185,6 +186,6 @@ async fn measure(
     (samples, failures)
 }
 
-pub fn title(lock: StrategyKey, loads: &[Load]) -> String {
-    format!("{}: {}", lock.row().name, Load::describe(loads))
+pub fn title(lock: StrategyId, loads: &[Load]) -> String {
+    format!("{}: {}", lock.name(), Load::describe(loads))
 }

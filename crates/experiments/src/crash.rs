@@ -15,10 +15,7 @@ use super::{
 use locklab_cli::CrashArgs;
 use locklab_locks::{duration, step::Step};
 use locklab_report::{Part, Report, RunEntry};
-use locklab_shop::{
-    strategy::{Expected, Family, server::Backend},
-    strategy_key::StrategyKey,
-};
+use locklab_shop::strategy::{Expected, Family, StrategyId, server::Backend};
 
 /// How much longer than the TTL the next buyer waits, because sessions expire late.
 const SLACK: Duration = Duration::from_secs(15);
@@ -39,14 +36,14 @@ enum ReleasedBy {
 }
 
 impl ReleasedBy {
-    fn of(strategy: StrategyKey) -> Self {
-        let row = strategy.row();
+    fn of(strategy: StrategyId) -> Self {
+        let row = strategy.definition();
         match row.expected {
             Expected::Oversells | Expected::ExactOnOneServer => Self::NotHeld,
             Expected::ExactWhileConnected => Self::Connection,
-            _ if row.family == Family::LockFree && row.locks_rows() => Self::Connection,
+            _ if row.family() == Family::LockFree && row.locks_rows() => Self::Connection,
             _ if row.steps.contains(&Step::Enqueue) => Self::Session,
-            _ if row.family == Family::LockFree => Self::NotHeld,
+            _ if row.family() == Family::LockFree => Self::NotHeld,
             _ if row.backend == Backend::ZooKeeper => Self::Session,
             _ => Self::Ttl,
         }
@@ -60,10 +57,12 @@ pub async fn run(context: &RunContext, args: &CrashArgs) -> Result<Report, Scena
     let tested = Tested::default();
     let mut report = context
         .run_per_strategy(settings, &locks, async |harness, lock, progress| {
-            let is_local =
-                matches!(lock.row().expected, Expected::Oversells | Expected::ExactOnOneServer);
+            let is_local = matches!(
+                lock.definition().expected,
+                Expected::Oversells | Expected::ExactOnOneServer
+            );
             tested.note(lock, ttl_edge || !is_local);
-            let name = lock.row().name;
+            let name = lock.name();
             let what = if ttl_edge { "Slowing down" } else { "Killing" };
             progress.set_message(format!("{what} a buyer that uses `{name}`"));
             let title = match ttl_edge {

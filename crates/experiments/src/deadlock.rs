@@ -30,8 +30,7 @@ use locklab_shop::{
     outcome::Outcome,
     product::{Item, Product},
     stock::ledger::Tally,
-    strategy::{Expected, Family},
-    strategy_key::StrategyKey,
+    strategy::{Expected, Family, StrategyId},
 };
 
 /// A pause before each lock, so that every process has its first lock when it asks for the second.
@@ -57,9 +56,9 @@ enum DeadlockBreaker {
 }
 
 impl DeadlockBreaker {
-    fn of(strategy: StrategyKey) -> Self {
-        let row = strategy.row();
-        match (row.family, row.expected) {
+    fn of(strategy: StrategyId) -> Self {
+        let row = strategy.definition();
+        match (row.family(), row.expected) {
             (Family::LockFree, _) if row.locks_rows() => Self::Database,
             (Family::LockFree, _) | (_, Expected::Oversells | Expected::ExactOnOneServer) => {
                 Self::Nothing
@@ -80,7 +79,7 @@ pub async fn run(context: &RunContext, args: &DeadlockArgs) -> Result<Report, Sc
     let settings = ("deadlock", RECORDS, Some(seed));
     context
         .run_per_strategy(settings, &locks, async |harness, lock, progress| {
-            let name = lock.row().name;
+            let name = lock.name();
             let DeadlockArgs { processes, ttl, .. } = *args;
             let title = format!(
                 "{processes} processes each need two products. They lock the products {order}"
@@ -119,18 +118,18 @@ pub async fn run(context: &RunContext, args: &DeadlockArgs) -> Result<Report, Sc
 async fn run_cycle(
     harness: &Harness,
     args: &DeadlockArgs,
-    (lock, number): (StrategyKey, u32),
+    (lock, number): (StrategyId, u32),
     seed: u64,
     part: &mut Part,
 ) -> Result<Run, ScenarioError> {
     // A lease that expires during the pause is gone before all processes request their second lock.
-    let is_hopeless = lock.row().expected == Expected::ExactWithinTtl && args.ttl <= PAUSE;
+    let is_hopeless = lock.definition().expected == Expected::ExactWithinTtl && args.ttl <= PAUSE;
     let mut races = 1;
     let (entries, all, schedule) = loop {
         let monitor = StallMonitor::start();
         let (entries, all) = run_buyers(harness, args, lock, seed).await?;
         let conditions = json!({
-            "run": number, "race": races, "lock": lock.row().name, "sorted": args.mitigate,
+            "run": number, "race": races, "lock": lock.name(), "sorted": args.mitigate,
         });
         all.iter().for_each(|final_state| final_state.show(part, &conditions));
         let is_conclusive = inconclusive_reason(args, lock, &entries, is_cycle(&all)).is_none();
@@ -160,13 +159,12 @@ async fn run_cycle(
     let units = counted(sold.max(0) as u64, "unit was", "units were");
     let observed = format!("{confirmed} confirmed, and {units} sold");
     // Strategies without exclusion may oversell, which other scenarios show.
-    if !matches!(lock.row().expected, Expected::Oversells | Expected::ExactOnOneServer) {
+    if !matches!(lock.definition().expected, Expected::Oversells | Expected::ExactOnOneServer) {
         let claim = "a confirmed purchase gets both products, and a failed purchase gets nothing";
         part.check(claim, observed, is_ok && sold == 2 * successes as i64);
     }
     let audits: Vec<Value> = all.iter().map(FinalState::audit).collect();
-    let run =
-        Run::new(lock.row().name, &tally, json!({ "ok": is_ok, "products": audits }), entries);
+    let run = Run::new(lock.name(), &tally, json!({ "ok": is_ok, "products": audits }), entries);
     Ok(Run { run: number, races, processes: args.processes, retry: "fixed", ..run })
 }
 
@@ -183,7 +181,7 @@ fn sum_tallies(tallies: impl Iterator<Item = Tally>) -> Tally {
 async fn run_buyers(
     harness: &Harness,
     args: &DeadlockArgs,
-    lock: StrategyKey,
+    lock: StrategyId,
     seed: u64,
 ) -> Result<(Vec<RunEntry>, Vec<FinalState>), ScenarioError> {
     let base = harness::product("deadlock", lock)?;
@@ -203,7 +201,7 @@ async fn run_buyers(
 }
 
 /// The delay that a race tolerates.
-fn margin(args: &DeadlockArgs, lock: StrategyKey) -> Duration {
+fn margin(args: &DeadlockArgs, lock: StrategyId) -> Duration {
     match DeadlockBreaker::of(lock) {
         // A process may hold its first lock while all the others take their turns.
         DeadlockBreaker::Lease if args.mitigate => {
@@ -217,7 +215,7 @@ fn margin(args: &DeadlockArgs, lock: StrategyKey) -> Duration {
 /// How the race missed its schedule, if it did.
 fn inconclusive_reason(
     args: &DeadlockArgs,
-    lock: StrategyKey,
+    lock: StrategyId,
     entries: &[RunEntry],
     is_cycle: bool,
 ) -> Option<&'static str> {
@@ -253,7 +251,7 @@ fn rolled_back(entries: &[RunEntry]) -> usize {
 }
 
 /// The order of a buyer: its own product, and that of its neighbour.
-fn plan(args: &DeadlockArgs, lock: StrategyKey, products: &[Product], buyer: u32) -> Plan {
+fn plan(args: &DeadlockArgs, lock: StrategyId, products: &[Product], buyer: u32) -> Plan {
     let index = buyer as usize;
     let two = [&products[index], &products[(index + 1) % products.len()]];
     let mut items = two.map(|product| Item { product: product.clone(), quantity: 1 }).to_vec();
@@ -262,9 +260,8 @@ fn plan(args: &DeadlockArgs, lock: StrategyKey, products: &[Product], buyer: u32
     }
     let ttl = args.ttl;
     let retry = holder_process::fixed_retry(BASE, WAIT.0 * args.ttl + WAIT.1);
-    let order = Order::of(lock.stand_in(), products[index].clone());
-    let mut plan =
-        Plan::new(buyer, lock, Order { items, delay: WORK, ttl, patience: retry, ..order });
+    let order = Order::of(lock, products[index].clone());
+    let mut plan = Plan::new(buyer, Order { items, delay: WORK, ttl, patience: retry, ..order });
     let step = holder_process::first_supported_step(
         lock,
         &[Step::Acquire, Step::LockRow, Step::Read, Step::Take],
@@ -291,7 +288,7 @@ fn leases_overlap(first: &[(&str, u64, u64)]) -> bool {
 fn judge(
     part: &mut Part,
     args: &DeadlockArgs,
-    lock: StrategyKey,
+    lock: StrategyId,
     entries: &[RunEntry],
     is_cycle: bool,
     schedule: Schedule,

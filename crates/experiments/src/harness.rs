@@ -31,8 +31,9 @@ use locklab_lab::{Lab, latency};
 use locklab_locks::{duration, token::OwnerToken};
 use locklab_report::{Part, Report, Run};
 use locklab_shop::{
-    backends::version::ServerVersion, product::Product, strategy::server::Backend,
-    strategy_key::StrategyKey,
+    backends::version::ServerVersion,
+    product::Product,
+    strategy::{StrategyId, server::Backend},
 };
 
 /// The timeout for any wait in a scenario.
@@ -58,15 +59,15 @@ impl Harness {
     /// of each product.
     pub async fn open(
         config: &Config,
-        strategies: &[StrategyKey],
+        strategies: &[StrategyId],
         records: u32,
     ) -> Result<Self, ScenarioError> {
-        let rows = strategies.iter().map(|id| id.row());
+        let rows = strategies.iter().map(|id| id.definition());
         let needed: Vec<Backend> = rows.flat_map(|row| [row.backend, row.store.into()]).collect();
         let embeds = needed.iter().copied().map(Embed::of).collect();
         let mut config = config.clone().keeping(records.saturating_mul(2)).embedding(embeds);
         // A user's own strategy may use any client that is configured.
-        if !strategies.iter().any(|it| it.is_custom()) {
+        if !strategies.iter().any(|it| it.definition().is_custom) {
             config = config.only_with(&needed);
         }
         let config = config.for_run(rand::random());
@@ -79,11 +80,10 @@ impl Harness {
     }
 
     /// Waits until these strategies can be used. Those without a server are not waited for.
-    async fn until_settled(&self, strategies: &[StrategyKey]) {
+    async fn until_settled(&self, strategies: &[StrategyId]) {
         let backends = self.lab.backends();
-        let is_awaited = |id: &StrategyKey| {
-            backends.has(id.row()) && backends.unavailable_reason(id.row()).is_some()
-        };
+        let is_awaited =
+            |id: &StrategyId| backends.has(*id) && backends.unavailable_reason(*id).is_some();
         while strategies.iter().any(is_awaited) {
             time::sleep(POLL_INTERVAL).await;
         }
@@ -105,28 +105,28 @@ impl Harness {
     ///
     /// # Errors
     /// [`ScenarioError::NotMeasured`]: the strategy cannot be used. Includes the cause and the fix.
-    pub fn need(&self, lock: StrategyKey) -> Result<(), ScenarioError> {
+    pub fn need(&self, lock: StrategyId) -> Result<(), ScenarioError> {
         let reason = self.lab.shop().unavailable_reason(lock, self.lab.backends());
         reason.map_or(Ok(()), |reason| Err(ScenarioError::NotMeasured(reason)))
     }
 
     /// Whether a strategy can be used. If it cannot, adds to the part that `claim` could not be
     /// measured, and why.
-    pub fn allows(&self, lock: StrategyKey, part: &mut Part, claim: &str) -> bool {
+    pub fn allows(&self, lock: StrategyId, part: &mut Part, claim: &str) -> bool {
         self.need(lock).map_err(|reason| part.unknown(claim, reason)).is_ok()
     }
 
     /// Like [`Self::allows`], for a strategy that is to run with the TTL of `--ttl`.
     pub fn allows_ttl(
         &self,
-        lock: StrategyKey,
+        lock: StrategyId,
         ttl: Duration,
         part: &mut Part,
         claim: &str,
     ) -> bool {
         // The lock would cut the TTL, and the report would show one that it did not run with.
-        if let Some(max) = self.lab.backends().ttl_max(lock.row()).filter(|max| ttl > *max) {
-            let name = lock.row().name;
+        if let Some(max) = self.lab.backends().ttl_max(lock).filter(|max| ttl > *max) {
+            let name = lock.name();
             let fix = format!("Set --ttl to at most {max:?}, or raise --redlock-restart-delay");
             part.unknown(claim, format!("the TTL is too long for `{name}`. {fix}"));
             return false;
@@ -139,13 +139,13 @@ impl Harness {
     pub async fn create_product(
         &self,
         scenario: &str,
-        lock: StrategyKey,
+        lock: StrategyId,
         units: u64,
     ) -> Result<Product, ScenarioError> {
         let product = product(scenario, lock)?;
         self.reset_stock(&product, units, lock).await?;
         if let Some(progress_handle) = &self.progress_handle {
-            progress_handle.lock().on_sale = Some((lock.stand_in(), product.clone()));
+            progress_handle.lock().on_sale = Some((lock, product.clone()));
         }
         Ok(product)
     }
@@ -155,7 +155,7 @@ impl Harness {
         &self,
         product: &Product,
         units: u64,
-        lock: StrategyKey,
+        lock: StrategyId,
     ) -> Result<(), ScenarioError> {
         let shop = self.lab.shop();
         let keep = Duration::from_secs(86_400);
@@ -192,8 +192,8 @@ impl RunContext {
     pub async fn run_per_strategy(
         &self,
         (scenario, records, seed): (&'static str, u32, Option<u64>),
-        locks: &[StrategyKey],
-        run_strategy: impl AsyncFn(&Harness, StrategyKey, &Progress) -> (Part, Vec<Run>),
+        locks: &[StrategyId],
+        run_strategy: impl AsyncFn(&Harness, StrategyId, &Progress) -> (Part, Vec<Run>),
     ) -> Result<Report, ScenarioError> {
         if self.config.stop.is_cancelled() {
             return Ok(Report::new(scenario));
@@ -230,9 +230,9 @@ impl RunContext {
 ///
 /// # Errors
 /// [`ScenarioError::NotMeasured`]: the TTL is too short. Includes the shortest usable one.
-pub fn need_ttl(lock: StrategyKey, ttl: Duration) -> Result<(), ScenarioError> {
-    let name = lock.row().name;
-    match lock.row().ttl_min() {
+pub fn need_ttl(lock: StrategyId, ttl: Duration) -> Result<(), ScenarioError> {
+    let name = lock.name();
+    match lock.definition().ttl_min() {
         Some((min, reason)) if ttl < min => Err(ScenarioError::NotMeasured(format!(
             "the TTL is too short for `{name}`, which {reason}. Set --ttl to at least {min:?}"
         ))),
@@ -241,12 +241,8 @@ pub fn need_ttl(lock: StrategyKey, ttl: Duration) -> Result<(), ScenarioError> {
 }
 
 /// A new product with a random name, so that concurrent runs do not collide.
-pub fn product(scenario: &str, lock: StrategyKey) -> Result<Product, ScenarioError> {
-    parse_product(&format!(
-        "{scenario}-{}-{}",
-        lock.row().name,
-        &OwnerToken::random().as_str()[..8]
-    ))
+pub fn product(scenario: &str, lock: StrategyId) -> Result<Product, ScenarioError> {
+    parse_product(&format!("{scenario}-{}-{}", lock.name(), &OwnerToken::random().as_str()[..8]))
 }
 
 /// The error for a product that has disappeared during a scenario.

@@ -15,9 +15,7 @@ use super::{
 use locklab_cli::LeaderArgs;
 use locklab_locks::wait::{RetryOptions, RetryPolicy};
 use locklab_report::{Part, Report};
-use locklab_shop::{
-    order::Order, product::Product, strategy::StrategyId, strategy_key::StrategyKey,
-};
+use locklab_shop::{order::Order, product::Product, strategy::StrategyId};
 
 /// Units on sale. Each job sells one, so there must be more than any leader can sell.
 const UNITS: u64 = 1_000_000;
@@ -29,7 +27,7 @@ const CAMPAIGN_TIMEOUT: Duration = Duration::from_secs(10);
 const REPORT_TIMEOUT: Duration = Duration::from_secs(4);
 
 pub async fn run(context: &RunContext, args: &LeaderArgs) -> Result<Report, ScenarioError> {
-    let locks: Vec<StrategyKey> = args.locks().map(Into::into).collect();
+    let locks: Vec<StrategyId> = args.locks().collect();
     context
         .run_per_strategy(("leader", RECORDS, None), &locks, async |harness, lock, progress| {
             let mut part = Part::new(title(lock));
@@ -41,9 +39,9 @@ pub async fn run(context: &RunContext, args: &LeaderArgs) -> Result<Report, Scen
         .await
 }
 
-fn title(strategy: StrategyKey) -> String {
-    let row = strategy.row();
-    let backend = strategy.backend_name();
+fn title(strategy: StrategyId) -> String {
+    let row = strategy.definition();
+    let backend = strategy.definition().backend_name();
     let renewed = if strategy == StrategyId::Fenced { " with renewal" } else { "" };
     let tokens = match row.has_fencing_token() {
         true => "with fencing tokens",
@@ -56,7 +54,7 @@ fn title(strategy: StrategyKey) -> String {
 async fn elect(
     harness: &Harness,
     args: &LeaderArgs,
-    lock: StrategyKey,
+    lock: StrategyId,
     progress: &Progress,
     part: &mut Part,
 ) -> Result<(), ScenarioError> {
@@ -66,7 +64,7 @@ async fn elect(
     let monitor = StallMonitor::start();
     let mut handovers = Vec::new();
     for round in 1..=args.rounds {
-        progress.set_message(format!("Electing leaders with `{}`, round {round}", lock.row().name));
+        progress.set_message(format!("Electing leaders with `{}`, round {round}", lock.name()));
         let Some(round_handovers) = harness.until_stopped(election.round()).await else { break };
         handovers.extend(round_handovers?);
     }
@@ -97,15 +95,15 @@ async fn elect(
 async fn begin(
     harness: &Harness,
     args: &LeaderArgs,
-    lock: StrategyKey,
+    lock: StrategyId,
 ) -> Result<(Product, Election), ScenarioError> {
     let product = harness.create_product("leader", lock, UNITS).await?;
     let policy = RetryPolicy::Notify;
     let max_retries = u32::MAX;
     let wait = CAMPAIGN_TIMEOUT;
     let retry = RetryOptions { policy, max_retries, wait, ..RetryOptions::default() };
-    let order = Order::of(lock.stand_in(), product.clone());
+    let order = Order::of(lock, product.clone());
     let order = Order { ttl: args.ttl, delay: args.work, patience: retry, ..order };
-    let plan = Plan { leads: true, ..Plan::new(0, lock, order) };
+    let plan = Plan { leads: true, ..Plan::new(0, order) };
     Ok((product, Election::start(harness, plan, args.candidates).await?))
 }

@@ -26,8 +26,8 @@ pub use self::{
     advise::{ONCE, choose, decision},
     error::{ScenarioError, system_hint},
     harness::{
-        progress::{Doing, ProgressHandle},
-        web_races::{RACE_STOPPED, carry_out},
+        progress::{CurrentStep, ProgressHandle},
+        web_races::{RACE_STOPPED, run_on_lab},
     },
 };
 // The scenarios import these from here.

@@ -223,7 +223,7 @@ async fn wait_for_recovery(workload: &Workload) -> Vec<Option<Duration>> {
     let recovery =
         |products: &StrategyProducts| products.healed.lock().and_then(|(_, recovery)| recovery);
     let sells = |products: &StrategyProducts| {
-        recovery(products).is_some() || may_stick(products.lock.row())
+        recovery(products).is_some() || may_stick(products.lock.definition())
     };
     // A strategy that times out here has no recovery time.
     until("every strategy makes a sale", async || workload.strategies.iter().all(sells)).await.ok();

@@ -23,14 +23,17 @@ use locklab_cli::{Expect, OversellArgs};
 use locklab_locks::{
     duration,
     fault::{Action, Fault},
-    mistake::Mistake,
     step::Step,
     wait::RetryOptions,
 };
 use locklab_report::{
     Part, Picture, Report, Run, RunEntry, counted, picture::Group, timeline::from_history,
 };
-use locklab_shop::{outcome::Outcome, strategy::Family, strategy_key::StrategyKey};
+use locklab_shop::{
+    mistake::Mistake,
+    outcome::Outcome,
+    strategy::{Family, StrategyId},
+};
 
 const SKIP_ROW_LOCK: Fault = Fault { action: Action::Skip, step: Step::LockRow };
 
@@ -43,8 +46,9 @@ type Contention = RefCell<Vec<Option<f64>>>;
 
 pub async fn run(context: &RunContext, args: &OversellArgs) -> Result<Report, ScenarioError> {
     let locks = args.strategies(&context.config);
-    let has_row_lock =
-        |id: &StrategyKey| id.row().family == Family::LockFree && id.row().locks_rows();
+    let has_row_lock = |id: &StrategyId| {
+        id.definition().family() == Family::LockFree && id.definition().locks_rows()
+    };
     if args.skip_row_lock && !locks.iter().all(has_row_lock) {
         let reason = "--skip-row-lock needs --lock=postgres-row or --lock=mysql-row";
         return Err(ScenarioError::Usage(reason.to_owned()));
@@ -82,14 +86,14 @@ pub async fn run(context: &RunContext, args: &OversellArgs) -> Result<Report, Sc
     Ok(report)
 }
 
-fn require_mistake(locks: &[StrategyKey], mistake: Mistake) -> Result<(), ScenarioError> {
-    let applies = |id: &StrategyKey| id.row().mistakes().any(|it| it == mistake);
+fn require_mistake(locks: &[StrategyId], mistake: Mistake) -> Result<(), ScenarioError> {
+    let applies = |id: &StrategyId| id.definition().mistakes().any(|it| it == mistake);
     let Some(lock) = locks.iter().find(|id| !applies(id)) else { return Ok(()) };
-    let valid = Vec::from_iter(StrategyKey::all().filter(applies).map(|id| id.row().name));
+    let valid = Vec::from_iter(StrategyId::all().filter(applies).map(|id| id.name()));
     Err(ScenarioError::Usage(format!(
         "--mistake={} does not apply to --lock={}. Use one of these locks: {}",
         mistake.name(),
-        lock.row().name,
+        lock.name(),
         valid.join(", ")
     )))
 }
@@ -97,7 +101,7 @@ fn require_mistake(locks: &[StrategyKey], mistake: Mistake) -> Result<(), Scenar
 async fn sell(
     harness: &Harness,
     args: &OversellArgs,
-    lock: StrategyKey,
+    lock: StrategyId,
     progress: &Progress,
     contention: &Contention,
 ) -> (Part, Vec<Run>) {
@@ -114,7 +118,7 @@ async fn sell(
         patience: retry,
         mistake: args.mistake,
     };
-    let name = lock.row().name;
+    let name = lock.name();
     let clients = race::describe_clients(buyers, processes, ["buyer", "buyers"]);
     let stock = counted(units, "unit", "units");
     let compete = if buyers == 1 { "competes" } else { "compete" };
@@ -167,7 +171,7 @@ async fn sell(
         if timeline.is_none() || is_first_oversold {
             timeline = drawn;
         }
-        let has_waiters = lock.has_waiters() && !args.skip_row_lock;
+        let has_waiters = lock.definition().has_waiters() && !args.skip_row_lock;
         contention.borrow_mut().push(has_waiters.then(|| contended as f64 / f64::from(buyers)));
         is_tested |= is_contended;
         let run = final_state.run(entries);

@@ -72,9 +72,10 @@ impl Context<'_> {
 /// Every lock whose stale writes the store rejects.
 fn fenced() -> impl Iterator<Item = StrategyId> {
     let is_fenced = |id: &StrategyId| {
-        id.row().family == Family::Lock && id.row().expected == Expected::ExactAlways
+        id.definition().family() == Family::Lock
+            && id.definition().expected == Expected::ExactAlways
     };
-    StrategyId::all().filter(is_fenced)
+    StrategyId::standard().filter(is_fenced)
 }
 
 /// The error for a first buyer whose purchase ended before the step at which it should pause.
@@ -94,7 +95,7 @@ pub async fn run(config: &Config, args: &PartitionArgs) -> Result<Report, Scenar
             --restart-delay to 0, or to at least the TTL";
         return Err(ScenarioError::Usage(text.to_owned()));
     }
-    need_ttl(StrategyId::Redlock.into(), args.ttl)?;
+    need_ttl(StrategyId::Redlock, args.ttl)?;
     let mut report = Report::new("partition");
     let servers = Mutex::default();
     let context = Context { config, args, servers: &servers };

@@ -21,7 +21,11 @@ use super::{
 use locklab_cli::PauseArgs;
 use locklab_locks::step::Step;
 use locklab_report::{Part, Picture, Report, Run, RunEntry, counted, timeline::Mark};
-use locklab_shop::{order::Order, outcome::Outcome, strategy::Expected, strategy_key::StrategyKey};
+use locklab_shop::{
+    order::Order,
+    outcome::Outcome,
+    strategy::{Expected, StrategyId},
+};
 
 /// The other buyer's retry delay.
 const BASE: Duration = Duration::from_millis(20);
@@ -43,8 +47,8 @@ enum LateWrite {
 }
 
 impl LateWrite {
-    fn of(strategy: StrategyKey) -> Self {
-        match strategy.row().expected {
+    fn of(strategy: StrategyId) -> Self {
+        match strategy.definition().expected {
             Expected::Oversells
             | Expected::OversellsOrSticks
             | Expected::ExactOnOneServer
@@ -74,7 +78,7 @@ pub async fn run(context: &RunContext, args: &PauseArgs) -> Result<Report, Scena
     let settings = ("pause", RECORDS, Some(args.run.seed));
     context
         .run_per_strategy(settings, &locks, async |harness, lock, progress| {
-            let name = lock.row().name;
+            let name = lock.name();
             let title = format!(
                 "{name}: the first buyer is paused just before it writes the stock. The lock TTL \
                  is {ttl:?}"
@@ -98,7 +102,7 @@ pub async fn run(context: &RunContext, args: &PauseArgs) -> Result<Report, Scena
 pub async fn stop(
     harness: &Harness,
     ttl: Duration,
-    lock: StrategyKey,
+    lock: StrategyId,
     number: u32,
     part: &mut Part,
 ) -> Result<Run, ScenarioError> {
@@ -106,15 +110,14 @@ pub async fn stop(
     let step = holder_process::first_supported_step(lock, &[Step::Write, Step::Take])
         .unwrap_or(Step::Write);
     let product = harness.create_product("pause", lock, 1).await?;
-    let plan = Plan::new(0, lock, Order { ttl, ..Order::of(lock.stand_in(), product.clone()) });
+    let plan = Plan::new(0, Order { ttl, ..Order::of(lock, product.clone()) });
     let mut stale = Holder::start(harness, plan, step).await?;
     let stopped_ns = stale.signal(Signal::SIGSTOP)?;
     // The other buyer's work is long enough to be seen in the picture, and shorter than its lease.
     let delay = ttl / 4;
     let retry = holder_process::fixed_retry(BASE, ttl + SLACK);
-    let other =
-        Order { delay, ttl, patience: retry, ..Order::of(lock.stand_in(), product.clone()) };
-    let other = holder_process::buy(harness, Plan::new(1, lock, other)).await;
+    let other = Order { delay, ttl, patience: retry, ..Order::of(lock, product.clone()) };
+    let other = holder_process::buy(harness, Plan::new(1, other)).await;
     let resumed_ns = stale.resume().await?;
     let other = other?;
     let stale = stale.entry().await?;
@@ -125,7 +128,7 @@ pub async fn stop(
     }
     let buyers = BTreeMap::from([(&stale.order_id, PAUSED), (&other.order_id, OTHER)]);
     let conditions = json!({
-        "run": number, "lock": lock.row().name, "stopped_ns": stopped_ns, "resumed_ns": resumed_ns,
+        "run": number, "lock": lock.name(), "stopped_ns": stopped_ns, "resumed_ns": resumed_ns,
         "buyers": buyers,
     });
     final_state.show(part, conditions);
@@ -147,7 +150,7 @@ fn picture(final_state: &FinalState, stale: &RunEntry, done: [(char, u64); 2]) -
 
 fn judge(
     part: &mut Part,
-    lock: StrategyKey,
+    lock: StrategyId,
     stale: &RunEntry,
     other: &RunEntry,
     final_state: &FinalState,
@@ -168,7 +171,7 @@ fn judge(
     let outcomes = [stale.outcome, other.outcome];
     let purchases = Purchases { outcomes, audit_passed: final_state.verdict.ok, schedule };
     purchases.check(part, late_write.claim(), observed, is_met);
-    if lock.row().has_lock() && late_write != LateWrite::Harmless {
+    if lock.definition().has_lock() && late_write != LateWrite::Harmless {
         let stale_holders = final_state.verdict.overlaps.beliefs;
         let overlaps = counted(stale_holders, "period", "periods");
         let claim =

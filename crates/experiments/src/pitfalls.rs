@@ -13,7 +13,10 @@ use locklab_report::{
     Part, Report, Run, RunEntry, Timeline,
     timeline::{Lane, Mark},
 };
-use locklab_shop::{product::Product, strategy::Expected, strategy_key::StrategyKey};
+use locklab_shop::{
+    product::Product,
+    strategy::{Expected, StrategyId},
+};
 
 const RECORDS: u32 = 100;
 const RETRY_DELAY: Duration = Duration::from_millis(10);
@@ -25,7 +28,7 @@ const FIRST: &str = "first buyer";
 #[derive(Clone, Copy)]
 struct Trial<'a> {
     harness: &'a Harness,
-    lock: StrategyKey,
+    lock: StrategyId,
     ttl: Duration,
     product: &'a Product,
     number: u32,
@@ -42,7 +45,7 @@ pub async fn run(context: &RunContext, args: &PitfallsArgs) -> Result<Report, Sc
         let report = context
             .run_per_strategy(settings, &locks, async |harness, lock, progress| {
                 let pitfall_name = locklab_cli::name(&pitfall);
-                progress.set_message(format!("Running {pitfall_name} with `{}`", lock.row().name));
+                progress.set_message(format!("Running {pitfall_name} with `{}`", lock.name()));
                 run_part(harness, args, pitfall, lock, &tested).await
             })
             .await?;
@@ -61,7 +64,7 @@ async fn run_part(
     harness: &Harness,
     args: &PitfallsArgs,
     pitfall: Pitfall,
-    lock: StrategyKey,
+    lock: StrategyId,
     tested: &Tested,
 ) -> (Part, Vec<Run>) {
     let ttl = args.ttl;
@@ -71,7 +74,7 @@ async fn run_part(
             ("is paused between its write and its release", late_release::UNITS)
         }
     };
-    let name = lock.row().name;
+    let name = lock.name();
     let mut part = Part::new(format!("{name}: the {FIRST} {fault}. Its lock TTL is {ttl:?}"));
     let mut runs = Vec::new();
     if !harness.allows_ttl(lock, ttl, &mut part, "the scenario runs to completion") {
@@ -101,7 +104,7 @@ async fn run_part(
 
 impl Trial<'_> {
     fn expects_bug(self) -> bool {
-        self.lock.row().expected == Expected::OversellsOrSticks
+        self.lock.definition().expected == Expected::OversellsOrSticks
     }
 
     /// Asks Redis who holds the lock, and for how long.

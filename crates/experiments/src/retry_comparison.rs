@@ -23,7 +23,7 @@ use locklab_report::{
     picture::{Curve, Curves, Group},
     summary::Summary,
 };
-use locklab_shop::{measure::sample, strategy_key::StrategyKey};
+use locklab_shop::{measure::sample, strategy::StrategyId};
 
 /// The time allowed for all attempts of a buyer, excluding the delays between them.
 const ATTEMPTS_ALLOWANCE: Duration = Duration::from_secs(45);
@@ -43,15 +43,16 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioEr
     };
     let mut part = Part::new(format!(
         "{}: {}, {} in stock, up to {limit} each (TTL {ttl:?})",
-        lock.row().name,
+        lock.name(),
         race::describe_clients(concurrency, args.processes, ["client", "clients"]),
         counted(stock, "unit", "units"),
     ));
     let raced = race(args, lock, most_demanding_policy(args.policies(), args.processes));
-    let guarantee = Guarantee::listed(&raced).in_benchmark(lock.row());
+    let guarantee = Guarantee::listed(&raced).in_benchmark(lock.definition());
     // A strategy that ignores the retry policy would only rank the noise.
-    let heeds_retry = lock.row().heeds_retry();
-    let policies = Vec::from_iter(args.policies().take(if heeds_retry { usize::MAX } else { 1 }));
+    let uses_retry_policy = lock.definition().uses_retry_policy();
+    let policies =
+        Vec::from_iter(args.policies().take(if uses_retry_policy { usize::MAX } else { 1 }));
     let mut is_tested = false;
     if harness.allows_ttl(lock, ttl, &mut part, guarantee.claim()) {
         let rounds = u64::from(args.run.runs) * policies.len() as u64;
@@ -88,8 +89,8 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioEr
             show(&mut part, args, &report.runs.0);
             settings.show(&mut part);
             report.answer = winner(&by_policy(args, &report.runs.0));
-            if !heeds_retry && part.checks.iter().all(|it| it.met == CheckResult::Yes) {
-                let name = lock.row().name;
+            if !uses_retry_policy && part.checks.iter().all(|it| it.result == CheckResult::Passed) {
+                let name = lock.name();
                 report.answer = Some(format!("No winner: `{name}` ignores the retry policy."));
             }
         }
@@ -100,7 +101,7 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioEr
 }
 
 /// The race in which buyers follow this policy.
-fn race(args: &RetryArgs, lock: StrategyKey, policy: RetryPolicy) -> Race {
+fn race(args: &RetryArgs, lock: StrategyId, policy: RetryPolicy) -> Race {
     let RetryArgs {
         stock, concurrency, processes, delay, ttl, max_retries, base, cap, wait, ..
     } = *args;
@@ -145,7 +146,7 @@ fn winner(policies: &[PolicyRuns<'_>]) -> Option<String> {
     let result =
         format!("retry={name} sold {} in {}", counted(max, "unit", "units"), best.words(" ms"));
     let rule = "most units sold, then shortest time";
-    let overlaps = times.iter().any(|(other, time)| other != name && time.least <= best.most);
+    let overlaps = times.iter().any(|(other, time)| other != name && time.min <= best.max);
     Some(if overlaps {
         format!("No clear winner: {result}. That range overlaps with the range of another policy.")
     } else if best.count == 1 {

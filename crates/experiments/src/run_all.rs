@@ -48,7 +48,7 @@ pub async fn run(config: &Config, args: &RunAllArgs) -> Result<Report, ScenarioE
 fn add_command_to_checks(report: &mut Report, flags: &[&str]) {
     let command = [&["locklab", report.scenario], flags].concat().join(" ");
     let checks = report.parts.iter_mut().flat_map(|part| &mut part.checks);
-    for check in checks.filter(|check| check.met != CheckResult::Yes) {
+    for check in checks.filter(|check| check.result != CheckResult::Passed) {
         let seen = check.seen.trim_end_matches('.');
         check.seen = format!("{seen}. To change flags, run this scenario alone: `{command}`");
     }

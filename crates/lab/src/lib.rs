@@ -3,7 +3,6 @@
 
 pub mod error;
 pub mod http_client;
-#[doc(hidden)]
 pub mod latency;
 mod servers;
 mod strategy_availability;
@@ -76,7 +75,7 @@ pub struct Lab {
     /// which users need to connect to them.
     pub servers: Vec<(Backend, String)>,
     /// Environment variables for a process that uses the same servers. They may hold passwords.
-    pub reach: Vec<(&'static str, String)>,
+    pub child_env: Vec<(&'static str, String)>,
     /// The embedded servers that this lab has started, that of the stock first.
     embedded: Vec<(Backend, Arc<Embedded>)>,
     release_task: JoinHandle<()>,
@@ -121,7 +120,7 @@ impl Lab {
             let exporter = Arc::new(Exporter::default());
             let faults = Arc::new(FaultMetrics::new(exporter.registry()));
             let latency = AddedLatency::start(config)?;
-            let Servers { backends, display_addresses, reach, embedded } =
+            let Servers { backends, display_addresses, child_env, embedded } =
                 servers::open(config, &exporter, &latency).await?;
             let (releases, release_task) = release::channel();
             let (recorder, recording) = recorder::channel(config.history > 0, exporter.registry());
@@ -136,7 +135,7 @@ impl Lab {
                 keep: config.keep,
             });
             if let Some((strategy, lock)) = own_lock {
-                let metrics = Arc::new(LeaseMetrics::new(exporter.registry(), strategy.row().name));
+                let metrics = Arc::new(LeaseMetrics::new(exporter.registry(), strategy.name()));
                 let manager = LockManager::new(lock(&backends), releases, metrics);
                 shop = shop.under(strategy, manager);
             }
@@ -184,7 +183,7 @@ impl Lab {
                 faults,
                 latency,
                 servers: display_addresses,
-                reach,
+                child_env,
                 embedded,
                 release_task: tokio::spawn(release_task.run(closing.clone())),
                 closing: closing.drop_guard(),
@@ -219,8 +218,7 @@ impl Lab {
         &self.faults
     }
 
-    /// The latency that is added to the backends. Internal to Locklab.
-    #[doc(hidden)]
+    /// The latency that is added to the backends.
     #[must_use]
     pub fn latency(&self) -> &Arc<AddedLatency> {
         &self.latency

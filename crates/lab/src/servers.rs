@@ -113,7 +113,7 @@ pub(super) struct Servers {
     /// The address of each kind of server, to be shown.
     pub(super) display_addresses: Vec<(Backend, String)>,
     /// Environment variables for a process that uses the same servers. They may hold passwords.
-    pub(super) reach: Vec<(&'static str, String)>,
+    pub(super) child_env: Vec<(&'static str, String)>,
     /// The embedded servers, that of the stock first.
     pub(super) embedded: Vec<(Backend, Arc<Embedded>)>,
 }
@@ -146,7 +146,7 @@ pub(super) async fn open(
     )?;
     let ((redlock, nodes), (etcd, members), (zookeeper, ensemble), postgres, mysql) = others;
     let mut display_addresses = Vec::new();
-    let mut reach = Vec::new();
+    let mut child_env = Vec::new();
     let mut embedded = Vec::new();
     for (backend, variable, endpoint) in [
         (Backend::Redis, "REDIS_URL", redis_endpoint),
@@ -158,7 +158,7 @@ pub(super) async fn open(
     ] {
         if !endpoint.url.is_empty() {
             display_addresses.push((backend, endpoint.display_url));
-            reach.push((variable, endpoint.url));
+            child_env.push((variable, endpoint.url));
         }
         embedded.extend(endpoint.embedded.into_iter().map(|server| (backend, server)));
     }
@@ -173,7 +173,7 @@ pub(super) async fn open(
     let lock_prefix = config.lock_prefix.clone();
     let backends =
         Backends { redis, redlock, etcd, zookeeper, postgres, mysql, private, lock_prefix };
-    Ok(Servers { backends, display_addresses, reach, embedded })
+    Ok(Servers { backends, display_addresses, child_env, embedded })
 }
 
 /// Connects to the Redis of the stock, or starts an embedded one.

@@ -10,7 +10,7 @@ use locklab_shop::{
     backends::Backends,
     metrics::definitions as def,
     shop::Shop,
-    strategy_key::{StrategyKey, StrategyMap},
+    strategy::{StrategyId, StrategyMap},
 };
 
 /// How often strategies are checked. Servers are checked as often.
@@ -36,10 +36,10 @@ impl Availability {
     /// unavailable, because that is expected.
     pub(super) fn new(shop: Arc<Shop>, backends: Arc<Backends>, registry: &Registry) -> Self {
         let gauge =
-            |id: StrategyKey| def::STRATEGY_AVAILABLE.gauge(registry, &[("lock", id.row().name)]);
+            |id: StrategyId| def::STRATEGY_AVAILABLE.gauge(registry, &[("lock", id.name())]);
         let gauges = StrategyMap::from_fn(gauge);
         let now = reasons(&shop, &backends);
-        let is_configured = |id: StrategyKey| backends.has(id.row());
+        let is_configured = |id: StrategyId| backends.has(id);
         let reported = StrategyMap::from_fn(|id| now[id].clone().filter(|_| !is_configured(id)));
         let mut availability = Self { shop, backends, gauges, reported };
         availability.update(now);
@@ -69,7 +69,7 @@ impl Availability {
                 (Some(reason), None) => (&mut recovered, reason),
                 _ => continue,
             };
-            changed.entry(reason.clone()).or_default().push(id.row().name);
+            changed.entry(reason.clone()).or_default().push(id.name());
         }
         for (reason, strategies) in lost {
             tracing::warn!(strategies = strategies.join(" "), reason, "strategies unavailable");

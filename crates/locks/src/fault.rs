@@ -24,7 +24,6 @@ use crate::{
     duration::{self, BareUnit},
     error::BackendError,
     metrics::{GaugeGuard, Kind as MetricKind, Registry},
-    mistake::Mistake,
     step::Step,
 };
 
@@ -184,7 +183,6 @@ pub struct Faults(Option<Arc<FaultsInner>>);
 
 struct FaultsInner {
     faults: Vec<Fault>,
-    mistake: Option<Mistake>,
     /// The total injected pause time, in µs.
     paused: AtomicU64,
     metrics: Arc<FaultMetrics>,
@@ -192,7 +190,7 @@ struct FaultsInner {
 
 impl fmt::Debug for Faults {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_list().entries(self.iter()).entries(self.mistake()).finish()
+        f.debug_list().entries(self.iter()).finish()
     }
 }
 
@@ -200,25 +198,8 @@ impl Faults {
     /// These faults, which are counted in `metrics` when they are injected.
     #[must_use]
     pub fn new(faults: Vec<Fault>, metrics: Arc<FaultMetrics>) -> Self {
-        Self::with_mistake(faults, None, metrics)
-    }
-
-    /// Like [`Self::new`], for a purchase that may also misuse its lock.
-    #[must_use]
-    pub fn with_mistake(
-        faults: Vec<Fault>,
-        mistake: Option<Mistake>,
-        metrics: Arc<FaultMetrics>,
-    ) -> Self {
         let paused = AtomicU64::default();
-        let has_any = !faults.is_empty() || mistake.is_some();
-        Self(has_any.then(|| Arc::new(FaultsInner { faults, mistake, paused, metrics })))
-    }
-
-    /// How the purchase misuses its lock, if it does.
-    #[must_use]
-    pub fn mistake(&self) -> Option<Mistake> {
-        self.0.as_ref()?.mistake
+        Self((!faults.is_empty()).then(|| Arc::new(FaultsInner { faults, paused, metrics })))
     }
 
     /// All faults of the purchase, injected yet or not.
@@ -226,7 +207,7 @@ impl Faults {
         self.0.iter().flat_map(|inner| &inner.faults)
     }
 
-    /// Whether there is neither a fault nor a mistake.
+    /// Whether there is no fault.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.0.is_none()

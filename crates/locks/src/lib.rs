@@ -233,8 +233,6 @@ pub mod fault;
 pub mod lease;
 pub mod lock;
 pub mod metrics;
-#[doc(hidden)]
-pub mod mistake;
 pub mod name;
 #[doc(hidden)]
 pub mod random;

@@ -47,11 +47,11 @@ impl Case {
     #[must_use]
     pub fn all_of(report: &Report) -> Vec<Self> {
         let status = |result| match result {
-            CheckResult::Yes => Status::Passed,
-            CheckResult::Unknown => Status::Inconclusive,
-            CheckResult::No => Status::Failed,
+            CheckResult::Passed => Status::Passed,
+            CheckResult::Inconclusive => Status::Inconclusive,
+            CheckResult::Failed => Status::Failed,
         };
-        report.checks().map(|it| Self::new(&it.claim, status(it.met), &it.seen)).collect()
+        report.checks().map(|it| Self::new(&it.claim, status(it.result), &it.seen)).collect()
     }
 }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use super::{Host, Report, Run, ids::Ids, race_run::ExportedRun};
+use super::{Host, Report, Run, ids::Ids};
 use locklab_shop::backends::version::ServerVersion;
 
 /// One run in the export format, with its provenance.
@@ -12,7 +12,7 @@ use locklab_shop::backends::version::ServerVersion;
 pub struct Export<'a> {
     scenario: &'static str,
     #[serde(flatten)]
-    run: ExportedRun<'a>,
+    run: &'a Run,
     /// The rows of its table of settings, each by column.
     settings: Vec<BTreeMap<String, &'a str>>,
     timestamp: &'a str,
@@ -29,7 +29,7 @@ impl Report {
     pub fn export<'a>(&'a self, run: &'a Run) -> Export<'a> {
         Export {
             scenario: self.scenario,
-            run: ExportedRun(run),
+            run,
             settings: self.settings(run).unwrap_or_default(),
             timestamp: &self.timestamp,
             version: self.version,

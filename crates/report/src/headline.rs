@@ -7,7 +7,7 @@ use locklab_shop::{outcome::Outcome, strategy::StrategyId};
 #[derive(Debug, PartialEq, Eq)]
 pub struct Headline {
     /// Their outcome.
-    pub did: LockOutcome,
+    pub outcome: LockOutcome,
     /// The coloured start of the sentence.
     pub first: String,
     /// The rest of the sentence. Backticks mark strategy names.
@@ -17,7 +17,7 @@ pub struct Headline {
 /// A strategy's name for use in a sentence, where a bare `none` would be misread.
 #[must_use]
 pub fn called(name: &str) -> &str {
-    if name == StrategyId::None.row().name { "no lock" } else { name }
+    if name == StrategyId::None.name() { "no lock" } else { name }
 }
 
 /// Like [`called`], with the name in backticks.
@@ -78,23 +78,24 @@ impl Report {
     #[must_use]
     pub fn headlines(&self) -> Vec<Headline> {
         let mut all: Vec<Headline> = Vec::new();
-        for (did, names) in self.locks() {
+        for (outcome, names) in self.locks() {
             let mut others = Vec::new();
             for name in names.split(", ") {
                 // Of several runs, the first that shows it.
                 let runs = self.runs.0.iter().filter(|run| run.strategy == name);
-                let has_headline = matches!(did, LockOutcome::SoldTwice | LockOutcome::SoldExactly);
+                let has_headline =
+                    matches!(outcome, LockOutcome::Oversold | LockOutcome::NoOversell);
                 match runs.filter(|_| has_headline).find_map(Run::headline) {
                     // It oversold in one part, and was correct in another.
                     Some((first, _)) if all.iter().any(|it| it.first == first) => {}
-                    Some((first, rest)) => all.push(Headline { did, first, rest }),
+                    Some((first, rest)) => all.push(Headline { outcome, first, rest }),
                     None => others.push(quoted(name)),
                 }
             }
             if !others.is_empty() {
-                let first = did.words().to_owned();
+                let first = outcome.words().to_owned();
                 let rest = others.join(", ");
-                all.push(Headline { did, first, rest });
+                all.push(Headline { outcome, first, rest });
             }
         }
         all

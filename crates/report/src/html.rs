@@ -33,7 +33,7 @@ use self::{
 use super::{LockOutcome, Part, Picture, Report, Timeline, svg, svg::narrow};
 
 /// The width of a chart on a phone, in pixels.
-pub const TELEPHONE: i32 = 330;
+pub const PHONE_WIDTH: i32 = 330;
 
 /// Renders the result for a file or a served page: the verdict, then its evidence. Only served
 /// pages link to a product's page.
@@ -103,7 +103,7 @@ pub fn card(picture: &Picture) -> Markup {
             figcaption { (svg::title(picture)) }
             @if let Picture::Timeline(timeline) = picture {
                 div.card.large { (svg::svg(picture)) }
-                div.card.small { (narrow(timeline, TELEPHONE)) }
+                div.card.small { (narrow(timeline, PHONE_WIDTH)) }
                 (moments(timeline))
             } @else {
                 div.card { (svg::svg(picture)) }
@@ -119,7 +119,7 @@ pub fn timeline(timeline: &Timeline, pixel_width: i32) -> Markup {
     html! {
         figure.timeline {
             figcaption { (timeline.title) }
-            @for (class, pixel_width) in [("card large", pixel_width), ("card small", TELEPHONE)] {
+            @for (class, pixel_width) in [("card large", pixel_width), ("card small", PHONE_WIDTH)] {
                 div class=(class) { (narrow(timeline, pixel_width)) }
             }
             (player(&timeline.title))

@@ -111,47 +111,47 @@ impl Report {
         self.parts.iter().flat_map(|part| &part.checks)
     }
 
-    /// The worst result of all checks. [`CheckResult::Unknown`] if there are none.
+    /// The worst result of all checks. [`CheckResult::Inconclusive`] if there are none.
     #[must_use]
-    pub fn met(&self) -> CheckResult {
-        self.checks().map(|check| check.met).max().unwrap_or(CheckResult::Unknown)
+    pub fn result(&self) -> CheckResult {
+        self.checks().map(|check| check.result).max().unwrap_or(CheckResult::Inconclusive)
     }
 
     /// How many checks had the expected result, in words. A demonstration may expect an oversell,
     /// so only a report on the user's own code says "passed".
     #[must_use]
     pub fn passed(&self) -> String {
-        let count = |met| self.checks().filter(|check| check.met == met).count();
+        let count = |result| self.checks().filter(|check| check.result == result).count();
         let all = self.checks().count();
         if all == 0 {
             return "no checks were run".to_owned();
         }
         let checks = if all == 1 { "check" } else { "checks" };
-        let others = |met, what: &str| match count(met) {
+        let others = |result, what: &str| match count(result) {
             0 => String::new(),
             count => format!(", {count} {what}"),
         };
-        let failed = others(CheckResult::No, "failed");
-        let unknown = others(CheckResult::Unknown, "not measured");
+        let failed = others(CheckResult::Failed, "failed");
+        let unknown = others(CheckResult::Inconclusive, "not measured");
         let passed = match self.subject() {
             Subject::Experiment => "as expected",
             Subject::UserCode => "passed",
         };
-        format!("{} of {all} {checks} {passed}{failed}{unknown}", count(CheckResult::Yes))
+        format!("{} of {all} {checks} {passed}{failed}{unknown}", count(CheckResult::Passed))
     }
 
     /// The lock outcomes, worst first, each with the names of its locks. A lock appears several
     /// times if its outcome differs between parts.
     #[must_use]
     pub fn locks(&self) -> Vec<(LockOutcome, String)> {
-        let mut did: BTreeMap<LockOutcome, Vec<&str>> = BTreeMap::new();
+        let mut outcome: BTreeMap<LockOutcome, Vec<&str>> = BTreeMap::new();
         for (name, what) in self.parts.iter().flat_map(|part| &part.locks) {
-            let names = did.entry(*what).or_default();
+            let names = outcome.entry(*what).or_default();
             if !names.contains(&name.as_str()) {
                 names.push(name);
             }
         }
-        did.into_iter().rev().map(|(what, names)| (what, names.join(", "))).collect()
+        outcome.into_iter().rev().map(|(what, names)| (what, names.join(", "))).collect()
     }
 
     /// Seed, version, time, machine and servers, in one line.
@@ -174,37 +174,43 @@ impl Report {
 mod tests {
     use super::*;
 
-    pub(crate) fn report(met: &[CheckResult]) -> Report {
+    pub(crate) fn report(result: &[CheckResult]) -> Report {
         let mut part = Part::new("a part");
-        for &met in met {
-            part.checks.push(Check { claim: "it holds".to_owned(), seen: "so".to_owned(), met });
+        for &result in result {
+            part.checks.push(Check { claim: "it holds".to_owned(), seen: "so".to_owned(), result });
         }
         Report { parts: vec![part], ..Report::new("test") }
     }
 
     #[test]
     fn summary_counts_each_result() {
-        assert_eq!(report(&[CheckResult::Yes]).passed(), "1 of 1 check as expected");
-        let mixed = report(&[CheckResult::No, CheckResult::Unknown, CheckResult::Yes]);
+        assert_eq!(report(&[CheckResult::Passed]).passed(), "1 of 1 check as expected");
+        let mixed = report(&[CheckResult::Failed, CheckResult::Inconclusive, CheckResult::Passed]);
         assert_eq!(mixed.passed(), "1 of 3 checks as expected, 1 failed, 1 not measured");
     }
 
     #[test]
     fn checks_of_user_code_are_counted_as_passed() {
-        let mut results = [CheckResult::Yes; 6];
-        results[2] = CheckResult::No;
+        let mut results = [CheckResult::Passed; 6];
+        results[2] = CheckResult::Failed;
         let report = Report { scenario: "check", ..report(&results) };
         assert_eq!(report.passed(), "5 of 6 checks passed, 1 failed");
     }
 
     #[test]
     fn the_worst_check_decides() {
-        assert_eq!(report(&[]).met(), CheckResult::Unknown, "nothing was looked at");
-        assert_eq!(report(&[CheckResult::Yes, CheckResult::Yes]).met(), CheckResult::Yes);
-        assert_eq!(report(&[CheckResult::Yes, CheckResult::Unknown]).met(), CheckResult::Unknown);
+        assert_eq!(report(&[]).result(), CheckResult::Inconclusive, "nothing was looked at");
         assert_eq!(
-            report(&[CheckResult::No, CheckResult::Unknown, CheckResult::Yes]).met(),
-            CheckResult::No
+            report(&[CheckResult::Passed, CheckResult::Passed]).result(),
+            CheckResult::Passed
+        );
+        assert_eq!(
+            report(&[CheckResult::Passed, CheckResult::Inconclusive]).result(),
+            CheckResult::Inconclusive
+        );
+        assert_eq!(
+            report(&[CheckResult::Failed, CheckResult::Inconclusive, CheckResult::Passed]).result(),
+            CheckResult::Failed
         );
     }
 }

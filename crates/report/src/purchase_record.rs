@@ -1,5 +1,4 @@
 //! The exported record of one purchase in a race.
-#![expect(clippy::disallowed_fields, reason = "the derives read every field")]
 
 use serde::{Deserialize, Serialize};
 

@@ -1,10 +1,10 @@
 //! The data of one run of a race, as it is exported.
 
-use serde::{Serialize, Serializer, ser::Error};
+use serde::{Serialize, Serializer};
 use serde_json::Value;
 
 use super::purchase_record::RunEntry;
-use locklab_shop::{outcome::Outcome, stock::ledger::Tally, strategy_key::StrategyKey};
+use locklab_shop::{outcome::Outcome, stock::ledger::Tally};
 
 /// A run: what happened in a race, and to each purchase.
 #[derive(Debug, Serialize)]
@@ -114,24 +114,6 @@ pub fn numbers(tally: &Tally, ok: bool) -> String {
     format!("{sold} {units} sold from a stock of {initial}. {harm}. The {found}")
 }
 
-/// Serializes a run. Entries hold the stand-in of an added strategy, so this puts its name there.
-#[derive(Debug)]
-pub(crate) struct ExportedRun<'a>(pub &'a Run);
-
-impl Serialize for ExportedRun<'_> {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let Self(run) = self;
-        if !run.strategy.parse().is_ok_and(StrategyKey::is_added) {
-            return run.serialize(serializer);
-        }
-        let mut json = serde_json::to_value(run).map_err(S::Error::custom)?;
-        for entry in json["entries"].as_array_mut().into_iter().flatten() {
-            entry["lock"] = run.strategy.into();
-        }
-        json.serialize(serializer)
-    }
-}
-
 /// Writes all runs as `runs`. A single run also has its fields at the top level, for programs that
 /// expect one run per file.
 impl Serialize for Runs {
@@ -139,12 +121,12 @@ impl Serialize for Runs {
         #[derive(Serialize)]
         struct Members<'a> {
             #[serde(flatten)]
-            single: Option<&'a ExportedRun<'a>>,
+            single: Option<&'a Run>,
             #[serde(skip_serializing_if = "<[_]>::is_empty")]
-            runs: &'a [ExportedRun<'a>],
+            runs: &'a [Run],
         }
-        let runs = Vec::from_iter(self.0.iter().map(ExportedRun));
+        let Self(runs) = self;
         let single = if let [single] = &runs[..] { Some(single) } else { None };
-        Members { single, runs: &runs }.serialize(serializer)
+        Members { single, runs }.serialize(serializer)
     }
 }

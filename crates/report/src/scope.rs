@@ -4,14 +4,15 @@
 use std::collections::BTreeSet;
 
 use super::Report;
-use locklab_shop::strategy_key::StrategyKey;
+use locklab_shop::strategy::StrategyId;
 
 impl Report {
     /// The limit of a good result. `None` if no custom strategy had one.
     pub(crate) fn scope(&self) -> Option<String> {
         let outcomes = self.parts.iter().flat_map(|part| &part.locks);
         let passed = outcomes.filter(|(_, outcome)| outcome.is_right()).map(|(name, _)| name);
-        let custom = passed.filter(|name| name.parse().is_ok_and(StrategyKey::is_custom));
+        let custom = passed
+            .filter(|name| name.parse().is_ok_and(|it: StrategyId| it.definition().is_custom));
         let names = Vec::from_iter(BTreeSet::from_iter(custom.map(|name| format!("`{name}`"))));
         (!names.is_empty()).then(|| {
             format!(

@@ -39,13 +39,14 @@ pub struct Check {
     /// The observed result.
     pub seen: String,
     /// Whether the check has passed.
-    pub met: CheckResult,
+    #[serde(rename = "met")]
+    pub result: CheckResult,
 }
 
 impl Check {
     /// The claim as people read it. A failed one is worded as an expectation, because it is false.
     pub(crate) fn statement(&self) -> String {
-        if self.met != CheckResult::No {
+        if self.result != CheckResult::Failed {
             return self.claim.clone();
         }
         // Labels such as "run 2: " and "control: " stay in front.
@@ -57,14 +58,16 @@ impl Check {
 
 /// Whether a check has passed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[serde(rename_all = "snake_case")]
 pub enum CheckResult {
-    /// Passed: the result was as expected.
-    Yes,
-    /// Inconclusive: it could not be measured.
-    Unknown,
-    /// Failed: the result was not as expected.
-    No,
+    /// The result was as expected.
+    #[serde(rename = "yes")]
+    Passed,
+    /// It could not be measured.
+    #[serde(rename = "unknown")]
+    Inconclusive,
+    /// The result was not as expected.
+    #[serde(rename = "no")]
+    Failed,
 }
 
 impl CheckResult {
@@ -72,9 +75,9 @@ impl CheckResult {
     #[must_use]
     pub fn words(self) -> &'static str {
         match self {
-            Self::Yes => "as expected",
-            Self::Unknown => "not measured",
-            Self::No => "FAIL",
+            Self::Passed => "as expected",
+            Self::Inconclusive => "not measured",
+            Self::Failed => "FAIL",
         }
     }
 }
@@ -101,23 +104,26 @@ impl Part {
     }
 
     /// Records a lock's outcome. The worst of several counts.
-    pub fn did(&mut self, lock: &str, did: Option<LockOutcome>) {
-        if let Some(did) = did {
-            let worst = self.locks.entry(lock.to_owned()).or_insert(did);
-            *worst = did.max(*worst);
+    pub fn record_outcome(&mut self, lock: &str, outcome: Option<LockOutcome>) {
+        if let Some(outcome) = outcome {
+            let worst = self.locks.entry(lock.to_owned()).or_insert(outcome);
+            *worst = outcome.max(*worst);
         }
     }
 
     /// Adds a check that was measured.
     pub fn check(&mut self, claim: impl Into<String>, seen: impl Display, is_met: bool) {
-        let met = if is_met { CheckResult::Yes } else { CheckResult::No };
-        self.checks.push(Check { claim: claim.into(), seen: seen.to_string(), met });
+        let result = if is_met { CheckResult::Passed } else { CheckResult::Failed };
+        self.checks.push(Check { claim: claim.into(), seen: seen.to_string(), result });
     }
 
     /// Adds a check that could not be measured, and why.
     pub fn unknown(&mut self, claim: impl Into<String>, reason: impl Display) {
-        let check =
-            Check { claim: claim.into(), seen: reason.to_string(), met: CheckResult::Unknown };
+        let check = Check {
+            claim: claim.into(),
+            seen: reason.to_string(),
+            result: CheckResult::Inconclusive,
+        };
         self.checks.push(check);
     }
 
@@ -163,7 +169,7 @@ impl Part {
 
     /// Whether every check had the expected result.
     pub(crate) fn is_met(&self) -> bool {
-        self.checks.iter().all(|check| check.met == CheckResult::Yes)
+        self.checks.iter().all(|check| check.result == CheckResult::Passed)
     }
 
     fn add(&mut self, figure: Figure) {
@@ -178,7 +184,7 @@ impl Part {
 impl Display for Figure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { name, unit, samples, .. } = self;
-        let Some(Summary { least: min, median, most: max, count }) = Summary::of(samples) else {
+        let Some(Summary { min, median, max, count }) = Summary::of(samples) else {
             return Ok(());
         };
         match count {

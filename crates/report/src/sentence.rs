@@ -1,6 +1,6 @@
 //! Turns the clauses of a report into sentences for its pages.
 
-use locklab_shop::strategy_key::StrategyKey;
+use locklab_shop::strategy::StrategyId;
 
 /// Capitalizes the first letter.
 pub fn capitalized(text: &str) -> String {
@@ -12,7 +12,7 @@ pub fn capitalized(text: &str) -> String {
 pub fn sentence(text: &str) -> String {
     let first = text.split([' ', ',', ':']).next().unwrap_or_default();
     let is_word = first.chars().all(|it| it.is_ascii_lowercase() || it == '\'');
-    let is_strategy = first.parse::<StrategyKey>().is_ok();
+    let is_strategy = first.parse::<StrategyId>().is_ok();
     let mut sentence = if is_word && !is_strategy { capitalized(text) } else { text.to_owned() };
     if !text.is_empty() && !text.ends_with(['.', '?', '!']) {
         sentence.push('.');

@@ -12,18 +12,18 @@ pub(crate) enum Subject {
 
 impl Subject {
     /// The label of a check with this result.
-    pub(crate) fn label(self, met: CheckResult) -> &'static str {
-        match (self, met) {
-            (Self::UserCode, CheckResult::Yes) => "pass",
-            _ => met.words(),
+    pub(crate) fn label(self, result: CheckResult) -> &'static str {
+        match (self, result) {
+            (Self::UserCode, CheckResult::Passed) => "pass",
+            _ => result.words(),
         }
     }
 
     /// The same on a page, where it stands alone.
-    pub(crate) fn badge(self, met: CheckResult) -> &'static str {
-        match (self, met) {
-            (Self::UserCode, CheckResult::Yes) => "PASS",
-            _ => met.words(),
+    pub(crate) fn badge(self, result: CheckResult) -> &'static str {
+        match (self, result) {
+            (Self::UserCode, CheckResult::Passed) => "PASS",
+            _ => result.words(),
         }
     }
 }

@@ -4,11 +4,11 @@
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Summary {
     /// The minimum.
-    pub least: f64,
+    pub min: f64,
     /// The median: for an even count, the mean of the two middle samples.
     pub median: f64,
     /// The maximum.
-    pub most: f64,
+    pub max: f64,
     /// How many samples there are.
     pub count: usize,
 }
@@ -23,12 +23,12 @@ impl Summary {
         let middle = count.checked_sub(1)? / 2;
         // Selection takes linear time, which matters for a million imported samples.
         let (below, &mut low, above) = finite.select_nth_unstable_by(middle, f64::total_cmp);
-        let least = below.iter().copied().fold(low, f64::min);
-        let most = above.iter().copied().fold(low, f64::max);
+        let min = below.iter().copied().fold(low, f64::min);
+        let max = above.iter().copied().fold(low, f64::max);
         let is_even = count.is_multiple_of(2);
-        let high = if is_even { above.iter().copied().fold(most, f64::min) } else { low };
+        let high = if is_even { above.iter().copied().fold(max, f64::min) } else { low };
         // Each is halved first, because their sum could overflow.
-        Some(Self { least, median: low / 2.0 + high / 2.0, most, count })
+        Some(Self { min, median: low / 2.0 + high / 2.0, max, count })
     }
 
     /// The median with this unit, and the range if there are several samples.
@@ -37,7 +37,7 @@ impl Summary {
         let median = short(self.median) + unit;
         match self.count {
             1 => median,
-            _ => format!("{median} ({} to {})", short(self.least), short(self.most)),
+            _ => format!("{median} ({} to {})", short(self.min), short(self.max)),
         }
     }
 }
@@ -88,7 +88,7 @@ mod tests {
         assert_eq!(summary(&[4.0, 1.0, 2.0, 3.0]).median, 2.5);
         assert_eq!(summary(&[f64::MAX, f64::MAX]).median, f64::MAX);
         let one = summary(&[7.0, f64::NAN]);
-        assert_eq!((one.least, one.median, one.most, one.count), (7.0, 7.0, 7.0, 1));
+        assert_eq!((one.min, one.median, one.max, one.count), (7.0, 7.0, 7.0, 1));
     }
 
     #[test]

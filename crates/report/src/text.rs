@@ -68,12 +68,12 @@ fn write_result(f: &mut fmt::Formatter<'_>, report: &Report) -> fmt::Result {
         wrap(f, 0, answer)?;
         write!(f, "{bold:#}")?;
     }
-    for Headline { did, first, rest } in report.headlines() {
-        let style = colour(did);
+    for Headline { outcome, first, rest } in report.headlines() {
+        let style = colour(outcome);
         write!(f, "{style}{first}{style:#}: ")?;
         wrap(f, first.chars().count() + 2, &rest)?;
     }
-    let style = style(report.met(), report.subject());
+    let style = style(report.result(), report.subject());
     write!(f, "{}: {style}", report.scenario)?;
     wrap(f, report.scenario.len() + 2, &report.passed())?;
     write!(f, "{style:#}")?;
@@ -118,16 +118,16 @@ fn write_title(f: &mut fmt::Formatter<'_>, part: &Part) -> fmt::Result {
 }
 
 fn write_checks(f: &mut fmt::Formatter<'_>, part: &Part, subject: Subject) -> fmt::Result {
-    for (lock, did) in &part.locks {
-        let style = colour(*did);
+    for (lock, outcome) in &part.locks {
+        let style = colour(*outcome);
         let lock = format!("  {}: ", quoted(lock));
         write!(f, "{lock}{style}")?;
-        wrap(f, lock.chars().count(), did.words())?;
+        wrap(f, lock.chars().count(), outcome.words())?;
         write!(f, "{style:#}")?;
     }
-    for check @ Check { seen, met, .. } in &part.checks {
-        let mark = subject.label(*met);
-        let style = style(*met, subject);
+    for check @ Check { seen, result, .. } in &part.checks {
+        let mark = subject.label(*result);
+        let style = style(*result, subject);
         write!(f, "  {style}{mark}{style:#}: ")?;
         wrap(f, mark.len() + 4, &check.statement())?;
         write!(f, "    ")?;
@@ -137,17 +137,21 @@ fn write_checks(f: &mut fmt::Formatter<'_>, part: &Part, subject: Subject) -> fm
 }
 
 /// The colour of a lock outcome: green or red, even if the failure was expected.
-fn colour(did: LockOutcome) -> Style {
-    if did.is_right() { AnsiColor::Green.on_default() } else { AnsiColor::Red.on_default().bold() }
+fn colour(outcome: LockOutcome) -> Style {
+    if outcome.is_right() {
+        AnsiColor::Green.on_default()
+    } else {
+        AnsiColor::Red.on_default().bold()
+    }
 }
 
 /// The colour for a check: red for a bug in the user's code, yellow for any other surprise.
-fn style(met: CheckResult, subject: Subject) -> Style {
-    match met {
-        CheckResult::Yes => Style::new(),
-        CheckResult::No if subject == Subject::UserCode => AnsiColor::Red.on_default().bold(),
-        CheckResult::No => AnsiColor::Yellow.on_default().bold(),
-        CheckResult::Unknown => AnsiColor::Yellow.on_default(),
+fn style(result: CheckResult, subject: Subject) -> Style {
+    match result {
+        CheckResult::Passed => Style::new(),
+        CheckResult::Failed if subject == Subject::UserCode => AnsiColor::Red.on_default().bold(),
+        CheckResult::Failed => AnsiColor::Yellow.on_default().bold(),
+        CheckResult::Inconclusive => AnsiColor::Yellow.on_default(),
     }
 }
 
@@ -163,8 +167,8 @@ mod tests {
 
     fn part() -> Part {
         let mut part = Part::new("a part with a title that is long ".repeat(4));
-        part.did("none", Some(LockOutcome::SoldTwice));
-        part.did("none", Some(LockOutcome::SoldExactly));
+        part.record_outcome("none", Some(LockOutcome::Oversold));
+        part.record_outcome("none", Some(LockOutcome::NoOversell));
         part.check("word ".repeat(50), "x".repeat(130), true);
         part.unknown("it \x1b[31mholds", "it is unknown");
         part.measure("how long", "ms", vec![3.0, 1.0, 2.0]);
@@ -201,7 +205,7 @@ mod tests {
         let legend = vec![(Shade::Overlap, "two clients hold the lock at the same time")];
         let timeline = Timeline { until_ns: 9, legend, lanes, ..Timeline::default() };
         let mut part = part();
-        part.did("postgres-optimistic", Some(LockOutcome::SoldExactly));
+        part.record_outcome("postgres-optimistic", Some(LockOutcome::NoOversell));
         part.pictures.push(Picture::Timeline(timeline));
         let answer = Some("word ".repeat(50));
         let report = Report { parts: vec![part], answer, ..Report::new("choose-ttl") };
@@ -214,7 +218,7 @@ mod tests {
 
     #[test]
     fn only_checks_of_user_code_pass_or_are_red() {
-        let results = [CheckResult::Yes, CheckResult::No, CheckResult::Unknown];
+        let results = [CheckResult::Passed, CheckResult::Failed, CheckResult::Inconclusive];
         let yellow = AnsiColor::Yellow.on_default();
         for (scenario, label, summary, colour) in [
             ("check-app", "pass", "passed", AnsiColor::Red),
@@ -262,7 +266,7 @@ mod tests {
             ("deadlock", false, "no oversell: `safe`"),
         ] {
             let mut part = Part::new("safe: a race");
-            part.did("safe", Some(LockOutcome::SoldExactly));
+            part.record_outcome("safe", Some(LockOutcome::NoOversell));
             part.check("it waits", "it did", is_met);
             part.waited("wait", "it took {}", vec![1200.4]);
             let report = Report { parts: vec![part], ..Report::new(scenario) };

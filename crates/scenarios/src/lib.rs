@@ -9,7 +9,7 @@ mod ci_output;
 mod isolation;
 
 pub use locklab_experiments::{
-    Doing, ONCE, ProgressHandle, ScenarioError, carry_out, choose, decision, run,
+    CurrentStep, ONCE, ProgressHandle, ScenarioError, choose, decision, run, run_on_lab,
 };
 #[doc(hidden)]
 pub use locklab_experiments::{run_anomalies, run_pitfalls};

@@ -1,6 +1,6 @@
 //! The server: the router and the web pages ([`http`]), and its processes and signals ([`server`]).
 //!
-//! Internal to Locklab.
+//!
 
 pub mod http;
 pub mod lab;

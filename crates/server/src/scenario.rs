@@ -51,9 +51,9 @@ async fn run_race(
     race: &Race,
     stop: &CancellationToken,
 ) -> Result<Report, ScenarioError> {
-    let carry_out =
-        |command| locklab_experiments::carry_out(&lab.inner, config, command, &race.watched, stop);
-    let mut joined = carry_out(&race.commands[0]).await?;
+    let run_on_lab =
+        |command| locklab_experiments::run_on_lab(&lab.inner, config, command, &race.watched, stop);
+    let mut joined = run_on_lab(&race.commands[0]).await?;
     for command in &race.commands[1..] {
         if joined
             .answer
@@ -62,7 +62,7 @@ async fn run_race(
         {
             break;
         }
-        let report = carry_out(command).await?;
+        let report = run_on_lab(command).await?;
         joined.answer = report.answer.or(joined.answer);
         joined.parts.extend(report.parts);
         joined.runs.0.extend(report.runs.0);

@@ -33,8 +33,8 @@ use crate::{
 
 /// The result of auditing a product's ledger and history.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, ToSchema)]
-#[doc(alias = "AuditResult")]
-pub struct Verdict {
+#[schema(as = Verdict)]
+pub struct AuditResult {
     /// Whether the audit passed. To pass, every unit must be accounted for and sold at most once.
     /// No sale may use a stale read, and fencing tokens must never decrease. Every client must have
     /// received a correct response.
@@ -59,7 +59,7 @@ pub struct Verdict {
     pub gaps: Vec<String>,
 }
 
-impl Verdict {
+impl AuditResult {
     /// Audits a product from its store's data. Lost writes are in neither the ledger nor the
     /// history, so possible data loss is reported as a gap.
     #[must_use]
@@ -101,7 +101,7 @@ pub struct Audit {
     pub tally: Tally,
     /// The audit result.
     #[serde(flatten)]
-    pub verdict: Verdict,
+    pub verdict: AuditResult,
 }
 
 /// Audits a product from its ledger and its history.
@@ -113,7 +113,7 @@ pub struct Audit {
 /// history, so an older tally would lack sales that the history shows. Both must be of the same
 /// generation, because each reset clears the ledger.
 #[must_use]
-pub fn judge(tally: &Tally, history: &[Record], recorded: u64) -> Verdict {
+pub fn judge(tally: &Tally, history: &[Record], recorded: u64) -> AuditResult {
     let traces = Traces::new(history);
     let dropped = recorded.saturating_sub(history.len() as u64);
     let mut findings = Findings::default();
@@ -123,7 +123,7 @@ pub fn judge(tally: &Tally, history: &[Record], recorded: u64) -> Verdict {
     mistakes::report(&traces, &mut findings);
     let leases = leases::judge(&traces, &mut findings);
     let LeaseOverlaps { grants, beliefs, unclear, .. } = leases;
-    Verdict {
+    AuditResult {
         ok,
         oversold: tally.oversold(),
         lost_updates: tally.lost_updates(),

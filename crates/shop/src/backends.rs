@@ -13,7 +13,7 @@ use utoipa::ToSchema;
 use crate::{
     product::Item,
     strategy::{
-        Expected, Family, Strategy, StrategyId,
+        Exclusion, Expected, StrategyId,
         server::{Backend, Store},
     },
 };
@@ -205,30 +205,35 @@ impl Backends {
     /// The longest TTL that the nodes of Redlock accept. `None`: there is no limit, or the strategy
     /// does not use Redlock.
     #[must_use]
-    pub fn ttl_max(&self, strategy: &Strategy) -> Option<Duration> {
-        let nodes = self.redlock.as_ref().ok().filter(|_| strategy.backend == Backend::Redlock)?;
+    pub fn ttl_max(&self, strategy: StrategyId) -> Option<Duration> {
+        let nodes = self
+            .redlock
+            .as_ref()
+            .ok()
+            .filter(|_| strategy.definition().backend == Backend::Redlock)?;
         nodes.ttl_max()
     }
 
     /// Whether the store of a strategy can sell these items in one step. A Redis Cluster can do so
     /// only if it has all of them in one slot.
     #[must_use]
-    pub fn can_join(&self, strategy: &Strategy, items: &[Item]) -> bool {
+    pub fn can_join(&self, strategy: StrategyId, items: &[Item]) -> bool {
         let names = items.iter().map(|item| item.product.as_str());
-        strategy.store != Store::Redis || self.redis.can_join(names)
+        strategy.definition().store != Store::Redis || self.redis.can_join(names)
     }
 
     /// The most orders that can hold locks concurrently on this server, under a strategy whose
     /// locks are held by database sessions.
     #[must_use]
-    pub fn locks_max(&self, strategy: &Strategy) -> Option<u32> {
+    pub fn locks_max(&self, strategy: StrategyId) -> Option<u32> {
         Some(self.sessions(strategy)?.pool_size())
     }
 
     /// The sessions that hold the locks of a strategy, if sessions of a database do.
-    pub(crate) fn sessions(&self, strategy: &Strategy) -> Option<&SqlClient> {
-        let database = self.database(strategy.backend)?;
-        (strategy.family == Family::Lock).then_some(&database.locks)
+    pub(crate) fn sessions(&self, strategy: StrategyId) -> Option<&SqlClient> {
+        let definition = strategy.definition();
+        let database = self.database(definition.backend)?;
+        definition.has_lock().then_some(&database.locks)
     }
 
     /// The pools of a backend, if it is a configured database.
@@ -242,24 +247,30 @@ impl Backends {
 
     /// Whether all servers that a strategy needs are configured, in whatever state they are.
     #[must_use]
-    pub fn has(&self, strategy: &Strategy) -> bool {
-        [strategy.store.into(), strategy.backend].into_iter().all(|it| self.status_of(it).is_ok())
+    pub fn has(&self, strategy: StrategyId) -> bool {
+        self.require(strategy).is_ok()
+    }
+
+    /// Like [`Self::has`], with the reason if a server is missing.
+    pub(crate) fn require(&self, strategy: StrategyId) -> Result<(), &String> {
+        let definition = strategy.definition();
+        self.status_of(definition.store.into()).and(self.status_of(definition.backend)).map(drop)
     }
 
     /// Why a strategy cannot be used now, and what to do; `None` if it can.
     #[must_use]
-    pub fn unavailable_reason(&self, strategy: &Strategy) -> Option<String> {
+    pub fn unavailable_reason(&self, strategy: StrategyId) -> Option<String> {
         let reason_for = |backend| match self.status_of(backend) {
             Ok(found) => found.reason,
             Err(reason) => Some(reason.clone()),
         };
-        let store = strategy.store.into();
-        let lock_backend = strategy.backend;
+        let definition = strategy.definition();
+        let store = definition.store.into();
+        let lock_backend = definition.backend;
         if let Some(reason) = reason_for(store) {
             return Some(reason);
         }
-        #[expect(clippy::disallowed_fields, reason = "a variant of `optimistic` has its needs")]
-        let uses_watch = strategy.id == StrategyId::Optimistic;
+        let uses_watch = definition.exclusion == Exclusion::Version && store == Backend::Redis;
         if uses_watch && let Some(why) = self.redis.reason_against_transactions() {
             return Some(format!(
                 "this strategy needs a dedicated Redis connection for its transactions, but could \
@@ -274,7 +285,7 @@ impl Backends {
         if lock_backend != store {
             // `layered` can be used without the Redis that grants its lock, because the database
             // also guards the stock.
-            return (strategy.expected != Expected::ExactInLayers)
+            return (definition.expected != Expected::ExactInLayers)
                 .then(|| reason_for(lock_backend))
                 .flatten();
         }

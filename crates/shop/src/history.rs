@@ -8,7 +8,6 @@
 
 pub mod clock_offset;
 pub mod edn;
-#[doc(hidden)]
 pub mod examples;
 pub mod lease;
 #[cfg(test)]

@@ -6,8 +6,8 @@
 //! [`Receipt`](order::receipt::Receipt) with its [`Outcome`](outcome::Outcome). Start at
 //! [`Shop::purchase`](shop::Shop::purchase).
 //!
-//! - A [`Strategy`](strategy::Strategy) describes one value of `lock=`. The shop builds each from
-//!   the connected [`Backends`](backends::Backends), and [`registry`] adds more.
+//! - A [`Definition`](registry::Definition) describes one value of `lock=`. The shop builds each
+//!   from the connected [`Backends`](backends::Backends). The [`registry`] lists them.
 //! - Under a lock, the shop acquires a lease from a [`LockManager`](locklab_locks::LockManager),
 //!   then reads, works, writes and releases. A [`LockFreeStrategy`](lock_free::LockFreeStrategy)
 //!   runs the whole purchase itself.
@@ -25,6 +25,7 @@ pub mod history;
 pub mod lock_free;
 pub mod measure;
 pub mod metrics;
+pub mod mistake;
 pub use locklab_parsers::number;
 pub mod order;
 pub mod outcome;
@@ -33,6 +34,5 @@ pub mod registry;
 pub mod run_id;
 pub mod shop;
 pub mod stock;
+mod strategies;
 pub mod strategy;
-#[doc(hidden)]
-pub mod strategy_key;

@@ -1,17 +1,10 @@
-//! Strategies that need no lease: atomic updates, optimistic locking, row locks and a queue, one
-//! file each.
+//! Strategies that need no lease: atomic updates, optimistic locking, row locks and a queue.
 
 pub mod atomic;
 mod attempts;
 pub mod metrics;
-pub mod mysql_atomic;
-pub mod mysql_optimistic;
-pub mod mysql_row;
 pub mod optimistic;
 pub(crate) mod oversell_attribution;
-pub mod postgres_atomic;
-pub mod postgres_optimistic;
-pub mod postgres_row;
 pub mod queue;
 pub mod rows;
 
@@ -28,7 +21,7 @@ use crate::{
         lease::HANDED_OVER,
         recorder::{OrderRecorder, Recorder},
     },
-    order::{ExtendedOrder, Order, receipt::Receipt},
+    order::{Order, receipt::Receipt},
     shop::wait_observer::WaitObserver,
     stock::{Stock, ledger::Sold},
 };
@@ -74,12 +67,11 @@ pub trait LockFreeStrategy: Send + Sync {
         recorder: &mut OrderRecorder,
     );
 
-    /// Like [`Self::sell`], for Locklab's own strategies that need an order's options, or report a
-    /// wait. The default returns the future of `sell`, which spares a second allocation.
-    #[doc(hidden)]
-    fn execute<'a>(
+    /// Like [`Self::sell`], for a strategy that reports its waits to the contention metrics. The
+    /// default returns the future of `sell`, which spares a second allocation.
+    fn sell_observed<'a>(
         &'a self,
-        order: &'a ExtendedOrder<'a>,
+        order: &'a Order,
         stock: &'a dyn Stock,
         receipt: &'a mut Receipt,
         recorder: &'a mut OrderRecorder,

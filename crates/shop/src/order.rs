@@ -1,24 +1,19 @@
 //! Orders (purchase requests), and the receipts that report their outcome.
-#![expect(clippy::disallowed_fields, reason = "the derives read every field")]
 
 pub mod lease_owners;
-#[warn(clippy::disallowed_fields)]
 pub mod log;
 pub mod receipt;
-#[warn(clippy::disallowed_fields)]
 pub mod span;
-
-use std::{borrow::Cow, ops::Deref};
 
 use serde::{Deserialize, Serialize};
 use tokio::time::Duration;
 
 use crate::{
+    mistake::Mistake,
     product::{Item, Product},
     run_id::RunId,
     stock::idempotency::IdempotencyRecord,
     strategy::{StrategyId, server::Store},
-    strategy_key::StrategyKey,
 };
 use locklab_locks::{
     fault::Faults, lease::manager::LeaseOptions, token::OwnerToken, wait::RetryOptions,
@@ -38,9 +33,11 @@ pub struct Order {
     pub run_id: Option<RunId>,
     /// The strategy under which to sell.
     pub strategy: StrategyId,
+    /// How the purchase misuses its lock, if it does.
+    pub mistake: Option<Mistake>,
     /// Where the stock is, if not in the strategy's own store. Then nothing but the lock guards it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub elsewhere: Option<Store>,
+    pub store_override: Option<Store>,
     /// How long the work between read and write takes, at least.
     pub delay: Duration,
     /// How long a lease lasts without renewal.
@@ -65,7 +62,8 @@ impl Order {
             key: None,
             run_id: None,
             strategy,
-            elsewhere: None,
+            mistake: None,
+            store_override: None,
             delay: Duration::from_millis(1),
             ttl: Duration::from_secs(5),
             extensions: 0,
@@ -77,12 +75,7 @@ impl Order {
     /// The store that the units are sold from.
     #[must_use]
     pub fn store(&self) -> Store {
-        self.elsewhere.unwrap_or(self.stand_in().row().store)
-    }
-
-    /// The key of [`Self::strategy`], for released functions that get no other.
-    pub(crate) fn stand_in(&self) -> StrategyKey {
-        self.strategy.into()
+        self.store_override.unwrap_or(self.strategy.definition().store)
     }
 
     /// What the order wants of the lock of each item.
@@ -92,34 +85,15 @@ impl Order {
     }
 
     /// Whether the order must not share a lease with other orders: its leases are to be extended,
-    /// or faults may damage them.
+    /// or a fault or a mistake may damage them.
     #[must_use]
     pub fn needs_own_leases(&self) -> bool {
-        self.extensions > 0 || !self.faults.is_empty()
-    }
-}
-
-/// An order as the shop executes it. A new purchase option is a field here, because a new field of
-/// [`Order`] would break users' code. Internal to Locklab.
-#[doc(hidden)]
-#[derive(Debug, Clone)]
-#[non_exhaustive]
-pub struct ExtendedOrder<'a> {
-    pub base: Cow<'a, Order>,
-    /// It hides [`Order::strategy`], which cannot name an added strategy.
-    pub strategy: StrategyKey,
-}
-
-impl<'a> ExtendedOrder<'a> {
-    /// An order with the default of each option.
-    #[must_use]
-    pub fn new(strategy: StrategyKey, base: Cow<'a, Order>) -> Self {
-        Self { base, strategy }
+        self.extensions > 0 || self.misbehaves()
     }
 
-    #[must_use]
-    pub fn borrowed(strategy: StrategyKey, base: &'a Order) -> Self {
-        Self::new(strategy, Cow::Borrowed(base))
+    /// Whether the order has a fault or a mistake.
+    pub(crate) fn misbehaves(&self) -> bool {
+        !self.faults.is_empty() || self.mistake.is_some()
     }
 
     /// The strategy and the items as text, in lock order. A retry with the same idempotency key
@@ -127,22 +101,7 @@ impl<'a> ExtendedOrder<'a> {
     pub(crate) fn fingerprint(&self) -> String {
         let item = |item: &Item| format!("{} {}", item.quantity, item.product);
         let items: Vec<String> = self.items.iter().map(item).collect();
-        format!("{}: {}", self.strategy.row().name, items.join(", "))
-    }
-}
-
-/// For the released functions, which get only an order.
-impl<'a> From<&'a Order> for ExtendedOrder<'a> {
-    fn from(base: &'a Order) -> Self {
-        Self::borrowed(base.stand_in(), base)
-    }
-}
-
-impl Deref for ExtendedOrder<'_> {
-    type Target = Order;
-
-    fn deref(&self) -> &Order {
-        &self.base
+        format!("{}: {}", self.strategy.name(), items.join(", "))
     }
 }
 
@@ -156,12 +115,13 @@ mod tests {
     use crate::metrics::exporter::Exporter;
 
     #[test]
-    fn orders_with_faults_or_extensions_do_not_share_leases() {
+    fn orders_with_faults_mistakes_or_extensions_do_not_share_leases() {
         let order = Order::of(StrategyId::Safe, Product::default());
         assert!(!order.needs_own_leases());
         let metrics = Arc::new(FaultMetrics::new(Exporter::default().registry()));
         let faults = Faults::new(vec!["crash@work".parse().unwrap()], metrics);
         assert!(Order { faults, ..order.clone() }.needs_own_leases());
+        assert!(Order { mistake: Some(Mistake::FailOpen), ..order.clone() }.needs_own_leases());
         assert!(Order { extensions: 1, ..order }.needs_own_leases());
     }
 }

@@ -1,17 +1,16 @@
-//! Adds strategies to the lab: your own, and those of Locklab that [`StrategyId`] cannot name.
+//! The strategies of this process: the built-in ones, and those that [`register`] adds.
 
-mod bundled;
-mod definition;
+pub(crate) mod definition;
 
-use std::{fmt, sync::OnceLock};
-
-use self::bundled::BUNDLED;
-pub(crate) use self::definition::Constructor;
-pub use self::definition::Definition;
-use crate::{
-    strategy::StrategyId,
-    strategy_key::{self, AddedStrategy, StrategyKey},
+use std::{
+    fmt,
+    sync::{LazyLock, OnceLock},
 };
+
+use enum_map::Enum;
+
+pub use self::definition::Definition;
+use crate::{strategies::BUILT_IN, strategy::StrategyId};
 
 /// The maximum number of your own strategies. Each is a label value of many metrics.
 const CUSTOM_MAX: usize = 16;
@@ -19,7 +18,54 @@ const CUSTOM_MAX: usize = 16;
 /// The colours of strategies that specify none.
 const COLOURS: [&str; 4] = ["#b5651d", "#64748b", "#8f6bb3", "#5c8a72"];
 
-static REGISTERED: OnceLock<Vec<Definition>> = OnceLock::new();
+/// Apart from [`ADDED`], because a definition reads its base before [`register`] runs.
+static STANDARD: LazyLock<Vec<Definition>> = LazyLock::new(|| {
+    let definitions = StrategyId::standard().zip(BUILT_IN);
+    definitions.map(|(id, define)| Definition { id, ..define() }).collect()
+});
+
+/// Fixed at first use, so that every `StrategyMap` has a value for every strategy.
+static ADDED: OnceLock<Vec<Definition>> = OnceLock::new();
+
+fn added() -> &'static [Definition] {
+    ADDED.get_or_init(|| with_built_in(Vec::new()))
+}
+
+impl StrategyId {
+    /// All strategies, in display order.
+    pub fn all() -> impl Iterator<Item = Self> + Clone {
+        (0..Self::STANDARD + added().len()).map(Self::from_usize)
+    }
+
+    /// # Panics
+    /// No strategy has the number in [`Self::Added`].
+    #[inline]
+    pub fn definition(self) -> &'static Definition {
+        match self {
+            Self::Added(index) => &added()[usize::from(index)],
+            standard => &STANDARD[standard.index()],
+        }
+    }
+
+    /// The value of `lock=`.
+    #[inline]
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        self.definition().name
+    }
+}
+
+impl Definition {
+    /// The definitions of [`StrategyId::all`].
+    pub fn all() -> impl Iterator<Item = &'static Self> + Clone {
+        STANDARD.iter().chain(added())
+    }
+
+    /// The definitions of [`StrategyId::standard`].
+    pub fn standard() -> impl Iterator<Item = &'static Self> + Clone {
+        STANDARD.iter()
+    }
+}
 
 /// Why [`register`] failed, and how to fix it.
 #[derive(thiserror::Error)]
@@ -34,7 +80,7 @@ impl fmt::Debug for RegisterError {
     }
 }
 
-/// Adds up to 16 strategies of your own to this process, together with Locklab's added ones.
+/// Adds up to 16 strategies of your own to this process.
 ///
 /// Call it once, at the start of `main`. Locklab starts the same executable for `--servers` and for
 /// scenarios, so register the same strategies whatever the arguments and the environment are.
@@ -45,68 +91,56 @@ impl fmt::Debug for RegisterError {
 /// A definition is invalid, a name is taken, there are too many, or the lab is already in use.
 /// Nothing is registered then.
 pub fn register(custom: impl IntoIterator<Item = Definition>) -> Result<(), RegisterError> {
-    let definitions = with_bundled(custom.into_iter().collect()).map_err(RegisterError)?;
-    let added = definitions.iter().zip(COLOURS.iter().cycle()).map(|(definition, colour)| {
-        let Definition { row, mut details, is_custom, has_own_layout, own_backend, .. } =
-            *definition;
-        if details.colour.is_empty() {
-            details.colour = colour;
-        }
-        AddedStrategy {
-            row,
-            details,
-            is_custom,
-            has_own_layout,
-            own_backend,
-            lacks_holders: false.into(),
-        }
-    });
-    if !strategy_key::set_added(added.collect()) {
+    let custom = Vec::from_iter(custom);
+    validate(&custom).map_err(RegisterError)?;
+    ADDED.set(with_built_in(custom)).map_err(|_| {
         let reason = "the set of strategies is already in use. Call `register` only once, at the \
             start of `main`";
-        return Err(RegisterError(reason.to_owned()));
-    }
-    REGISTERED.get_or_init(|| definitions);
-    Ok(())
+        RegisterError(reason.to_owned())
+    })
 }
 
-/// The bundled definitions and then the custom ones, if all are valid.
-fn with_bundled(custom: Vec<Definition>) -> Result<Vec<Definition>, String> {
+fn validate(custom: &[Definition]) -> Result<(), String> {
     if custom.len() > CUSTOM_MAX {
         return Err(format!(
             "cannot register {} strategies: the limit is {CUSTOM_MAX}",
             custom.len()
         ));
     }
-    let mut all = Vec::from_iter(BUNDLED.iter().map(|it| Definition { is_custom: false, ..it() }));
-    // Otherwise, each new bundled strategy would break the programs that already use its name.
-    all.retain(|bundled| custom.iter().all(|it| it.row.name != bundled.row.name));
-    all.extend(custom);
-    for (index, definition) in all.iter().enumerate() {
-        let name = definition.row.name;
-        let checked = if StrategyId::names().contains(&name) {
+    for (index, definition) in custom.iter().enumerate() {
+        let name = definition.name;
+        let checked = if Definition::standard().any(|it| it.name == name) {
             Err("a built-in strategy has that name. Choose another name")
-        } else if all[..index].iter().any(|it| it.row.name == name) {
+        } else if custom[..index].iter().any(|it| it.name == name) {
             Err("it is defined twice. Give each strategy its own name")
         } else {
             definition.validate()
         };
         checked.map_err(|reason| format!("cannot register the strategy {name:?}: {reason}"))?;
     }
-    Ok(all)
+    Ok(())
 }
 
-/// How to build an added strategy. `None` for the others.
-pub(crate) fn constructor(strategy: StrategyKey) -> Option<Constructor> {
-    // If an added key exists, `register` has stored its definition, or is just about to.
-    let definitions = strategy.is_added().then(|| REGISTERED.wait())?;
-    definitions.iter().find(|it| it.row.name == strategy.row().name).map(|it| it.constructor)
+/// The added strategies: the built-in ones, and then the custom ones, each with its id and colour.
+fn with_built_in(custom: Vec<Definition>) -> Vec<Definition> {
+    let built_in = BUILT_IN[StrategyId::STANDARD..].iter();
+    let mut all = Vec::from_iter(built_in.map(|it| Definition { is_custom: false, ..it() }));
+    // Otherwise, each new built-in strategy would break the programs that already use its name.
+    all.retain(|built_in| custom.iter().all(|it| it.name != built_in.name));
+    all.extend(custom);
+    for ((definition, index), colour) in all.iter_mut().zip(0..).zip(COLOURS.iter().cycle()) {
+        definition.id = StrategyId::Added(index);
+        if definition.colour.is_empty() {
+            definition.colour = colour;
+        }
+    }
+    all
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::strategy::server::Store;
+    use crate::strategy::{Expected, server::Store};
 
     fn lock(name: &'static str, base: StrategyId) -> Definition {
         Definition::lock(name, base, |_| Err(String::new()))
@@ -127,21 +161,70 @@ mod tests {
             (vec![lock("a", StrategyId::Etcd).store(Store::MySql)], "only a lock in one Redis"),
             (vec![lock("a", StrategyId::Layered).store(Store::Redis)], "needs an SQL store"),
         ]) {
-            let error = with_bundled(custom).err().expect(cause);
+            let error = validate(&custom).expect_err(cause);
             assert!(error.contains(cause), "{error}");
         }
     }
 
     #[test]
-    fn a_custom_strategy_replaces_the_bundled_one_of_its_name() {
-        let all = with_bundled(vec![lock("safe-mysql", StrategyId::Safe)]).unwrap();
-        let named = all.iter().filter(|it| it.row.name == "safe-mysql");
+    fn a_custom_strategy_replaces_the_built_in_one_of_its_name() {
+        let all = with_built_in(vec![lock("safe-mysql", StrategyId::Safe)]);
+        let named = all.iter().filter(|it| it.name == "safe-mysql");
         assert_eq!(Vec::from_iter(named.map(|it| it.is_custom)), [true]);
     }
 
     #[test]
+    fn built_in_definitions_are_valid_and_distinct() {
+        let added = Vec::from_iter(BUILT_IN[StrategyId::STANDARD..].iter().map(|it| it()));
+        assert_eq!(validate(&added), Ok(()));
+    }
+
+    #[test]
+    fn standard_definitions_are_in_the_order_of_their_variants() {
+        use StrategyId::*;
+        let variants = [
+            (None, "none"),
+            (Mutex, "mutex"),
+            (Naive, "naive"),
+            (Safe, "safe"),
+            (Watchdog, "watchdog"),
+            (Fenced, "fenced"),
+            (Redlock, "redlock"),
+            (Etcd, "etcd"),
+            (Zookeeper, "zookeeper"),
+            (PostgresAdvisory, "postgres-advisory"),
+            (MysqlLock, "mysql-lock"),
+            (Layered, "layered"),
+            (Optimistic, "optimistic"),
+            (Atomic, "atomic"),
+            (Queue, "queue"),
+            (PostgresRow, "postgres-row"),
+            (MysqlRow, "mysql-row"),
+            (PostgresOptimistic, "postgres-optimistic"),
+            (MysqlOptimistic, "mysql-optimistic"),
+            (PostgresAtomic, "postgres-atomic"),
+            (MysqlAtomic, "mysql-atomic"),
+        ];
+        assert_eq!(Vec::from_iter(Definition::standard().map(|it| (it.id, it.name))), variants);
+    }
+
+    #[test]
+    fn strategies_without_retries_ignore_the_retry_policy() {
+        let never = Definition::standard().filter(|it| !it.uses_retry_policy()).map(|it| it.name);
+        let listed =
+            "none atomic queue postgres-row mysql-row postgres-atomic mysql-atomic".split(' ');
+        assert!(never.eq(listed));
+    }
+
+    #[test]
+    fn a_lock_that_is_expected_to_oversell_is_still_a_lock() {
+        assert!(lock("a", StrategyId::Safe).expected(Expected::Oversells).has_lock());
+        assert!(!StrategyId::None.definition().has_lock());
+    }
+
+    #[test]
     fn registration_after_first_use_is_rejected() {
-        assert_eq!(StrategyKey::all().count(), StrategyId::names().len());
+        assert_eq!(StrategyId::all().count(), BUILT_IN.len());
         assert!(register([]).unwrap_err().to_string().contains("already in use"));
     }
 }

@@ -44,8 +44,9 @@ use crate::{
     backends::Backends,
     history::{EventKind, recorder::Recorder},
     lock_free::{Dependencies, oversell_attribution::Oversells},
+    mistake::Mistake,
     order::{
-        ExtendedOrder, Order,
+        Order,
         receipt::{Failure, Receipt, failed_at},
     },
     outcome::Outcome,
@@ -56,15 +57,13 @@ use crate::{
     },
     stock::{AuditInput, Stock, ledger::Tally, stores::Stocks},
     strategy::{
-        Expected, StrategyId,
+        Expected, StrategyId, StrategyMap,
         server::{Backend, Store},
     },
-    strategy_key::{StrategyKey, StrategyMap},
 };
 use locklab_locks::{
     error::BackendError,
     lease::{claims::Claims, manager::LockManager},
-    mistake::Mistake,
     step::Step,
     wait::pacing,
 };
@@ -132,7 +131,7 @@ impl Shop {
             default_missing: Notify::new(),
             recorder: dependencies.recorder.clone(),
             leader_manager: dependencies.renewed_fenced(),
-            metrics: ShopMetrics::with_registries(dependencies.registry, |strategy| {
+            metrics: ShopMetrics::new(dependencies.registry, |strategy| {
                 dependencies.registry_for(strategy)
             }),
             oversells: Oversells::new(dependencies.backends, dependencies.registry),
@@ -160,10 +159,8 @@ impl Shop {
     }
 
     /// The lock manager of a strategy's lock. `None`: it needs no lock, or has no server here.
-    /// Internal to Locklab.
-    #[doc(hidden)]
     #[must_use]
-    pub fn lock_manager_of(&self, strategy: StrategyKey) -> Option<&Arc<LockManager>> {
+    pub fn lock_manager_of(&self, strategy: StrategyId) -> Option<&Arc<LockManager>> {
         match &self.strategies[strategy] {
             StrategyImpl::Lock(manager) => Some(manager),
             StrategyImpl::Absent(_) | StrategyImpl::LockFree(_) => None,
@@ -177,7 +174,7 @@ impl Shop {
         if strategy == StrategyId::Fenced {
             return Some(Arc::clone(&self.leader_manager));
         }
-        self.lock_manager_of(strategy.into()).cloned()
+        self.lock_manager_of(strategy).cloned()
     }
 
     /// Executes an order. A failure is an outcome too: the receipt says how the order ended, and
@@ -187,17 +184,6 @@ impl Shop {
     /// Dropping the future passes a lease that may be held to the release task, which releases it.
     /// A write that has been sent is not recalled.
     pub fn purchase<'a>(&'a self, order: &'a Order) -> BoxFuture<'a, Receipt> {
-        Box::pin(async move { self.execute(&order.into()).await.0 })
-    }
-
-    /// Like [`Self::purchase`], for any strategy. Also tells whether the purchase found its lock
-    /// held or waited behind another: `None` if no purchase waits under this strategy, and for a
-    /// replay. Internal to Locklab.
-    #[doc(hidden)]
-    pub fn execute<'a>(
-        &'a self,
-        order: &'a ExtendedOrder<'a>,
-    ) -> BoxFuture<'a, (Receipt, Option<bool>)> {
         Box::pin(async move {
             let observer = self.observer(order);
             let receipt = self.sell(order, &observer).await;
@@ -205,13 +191,16 @@ impl Shop {
         })
     }
 
-    fn observer<'a>(&'a self, order: &'a ExtendedOrder<'a>) -> WaitObserver<'a> {
-        let own_lock =
-            order.strategy.own_backend().and_then(|_| self.lock_manager_of(order.strategy));
+    fn observer<'a>(&'a self, order: &'a Order) -> WaitObserver<'a> {
+        let own_lock = order
+            .strategy
+            .definition()
+            .own_backend
+            .and_then(|_| self.lock_manager_of(order.strategy));
         WaitObserver::new(order, &self.metrics, &self.backends, own_lock.map(|it| &**it))
     }
 
-    async fn sell(&self, order: &ExtendedOrder<'_>, observer: &WaitObserver<'_>) -> Receipt {
+    async fn sell(&self, order: &Order, observer: &WaitObserver<'_>) -> Receipt {
         let started = Instant::now();
         let strategy = order.strategy;
         let mut receipt = Receipt::blank(order.items.len());
@@ -237,20 +226,20 @@ impl Shop {
                     receipt: &mut receipt,
                     recorder: &mut recorder,
                 };
-                match order.faults.mistake() {
+                match order.mistake {
                     None => purchase.sell().await,
                     // Boxed, so that other purchases need no room for it.
                     Some(mistake) => Box::pin(purchase.sell_with(mistake)).await,
                 }
             }
             StrategyImpl::Absent(reason) => {
-                let backend = strategy.backend_name();
+                let backend = strategy.definition().backend_name();
                 let cause = reason.clone().into();
                 let error = BackendError::Unavailable { backend, cause };
                 receipt.fail(failed_at(Step::Acquire)(error));
             }
             StrategyImpl::LockFree(lock_free) => {
-                lock_free.execute(order, stock, &mut receipt, &mut recorder, observer).await;
+                lock_free.sell_observed(order, stock, &mut receipt, &mut recorder, observer).await;
                 receipt.lock_acquired = receipt.outcome != Outcome::Busy;
                 receipt.paused = order.faults.paused();
             }
@@ -275,16 +264,16 @@ impl Shop {
     }
 
     /// Returns the stock of an order, unless a backend is reachable but would break the guarantee.
-    fn check_backends(&self, order: &ExtendedOrder<'_>) -> Result<&dyn Stock, BackendError> {
-        let row = order.strategy.row();
+    fn check_backends(&self, order: &Order) -> Result<&dyn Stock, BackendError> {
+        let row = order.strategy.definition();
         let stock = self.stock(order.store())?;
         stock.fit(&order.items)?;
         // An SQL store does not check the Redis of its lock, which may be about to evict keys.
         if row.store != Store::Redis
             && row.backend == Backend::Redis
-            && order.strategy.own_backend().is_none()
+            && order.strategy.definition().own_backend.is_none()
             && row.expected != Expected::ExactInLayers
-            && order.faults.mistake() != Some(Mistake::FailOpen)
+            && order.mistake != Some(Mistake::FailOpen)
         {
             for Item { product, .. } in &order.items {
                 self.backends.redis.ensure_healthy(&format!("{}/{product}", row.store.name()))?;
@@ -293,13 +282,8 @@ impl Shop {
         Ok(stock)
     }
 
-    /// Reports an order that has ended to all that track orders, and returns its result.
-    fn complete(
-        &self,
-        order: &ExtendedOrder<'_>,
-        receipt: Receipt,
-        is_contended: bool,
-    ) -> (Receipt, Option<bool>) {
+    /// Reports an order that has ended to all that track orders, and completes its receipt.
+    fn complete(&self, order: &Order, mut receipt: Receipt, is_contended: bool) -> Receipt {
         self.notify_if_default_is_missing(&receipt);
         let is_new_purchase =
             !receipt.repeated && !receipt.failure.as_ref().is_some_and(Failure::is_rejection);
@@ -308,8 +292,9 @@ impl Shop {
             self.record_purchase(order, &receipt, is_contended);
             self.stuck_locks.note(order, &receipt);
         }
-        let is_known = order.strategy.has_waiters() && !receipt.repeated;
-        (receipt, is_known.then_some(is_contended))
+        let is_known = order.strategy.definition().has_waiters() && !receipt.repeated;
+        receipt.contended = is_known.then_some(is_contended);
+        receipt
     }
 
     /// Wakes the callers of [`Self::until_missed`].
@@ -322,14 +307,14 @@ impl Shop {
     }
 
     /// Records the metrics that also count replayed and rejected requests.
-    fn record_request(&self, order: &ExtendedOrder<'_>, receipt: &Receipt) {
+    fn record_request(&self, order: &Order, receipt: &Receipt) {
         self.metrics.of(order.strategy).retries.increment(receipt.retries.into());
         if receipt.repeated {
             self.metrics.repeated.increment(1);
         }
     }
 
-    fn record_purchase(&self, order: &ExtendedOrder<'_>, receipt: &Receipt, is_contended: bool) {
+    fn record_purchase(&self, order: &Order, receipt: &Receipt, is_contended: bool) {
         let metrics = self.metrics.of(order.strategy);
         metrics.purchases[receipt.outcome].increment(1);
         self.metrics.waits[order.strategy].purchases[is_contended].increment(1);
@@ -389,7 +374,7 @@ impl Shop {
         strategy: Option<StrategyId>,
     ) -> Result<Store, LookupError> {
         if let Some(strategy) = strategy {
-            return Ok(strategy.row().store);
+            return Ok(strategy.definition().store);
         }
         let stores: Vec<_> = self.stocks.all().collect();
         if let [(store, _)] = stores[..] {

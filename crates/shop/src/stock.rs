@@ -24,8 +24,7 @@ use crate::{
         idempotency::{IdempotencyRecord, IdempotencyStore, StoredResult},
         ledger::{Generation, Sale, Sold, StockSnapshot, Tally},
     },
-    strategy::server::Store,
-    strategy_key::StrategyKey,
+    strategy::{StrategyId, server::Store},
 };
 use locklab_locks::{error::BackendError, token::OwnerToken};
 
@@ -174,8 +173,7 @@ pub trait Stock: IdempotencyStore + Send + Sync {
     /// The store could not be read.
     async fn read(&self, product: &Product) -> Result<Option<StockSnapshot>, BackendError>;
 
-    /// Like [`Self::read`], and also returns the product's generation. Internal to Locklab.
-    #[doc(hidden)]
+    /// Like [`Self::read`], and also returns the product's generation.
     async fn read_with_generation(
         &self,
         product: &Product,
@@ -207,30 +205,26 @@ pub trait Stock: IdempotencyStore + Send + Sync {
     /// Those of [`Self::write`].
     async fn write_under(
         &self,
-        _strategy: StrategyKey,
+        strategy: StrategyId,
         order_id: &OwnerToken,
         sales: &[Sale<'_>],
         key: Option<&IdempotencyRecord>,
-    ) -> Result<WriteOutcome, BackendError> {
-        self.write(order_id, sales, key).await
-    }
+    ) -> Result<WriteOutcome, BackendError>;
 
     /// The strategies whose lost updates put the oversold units of `sale` into the stock, each with
     /// its number of units. Units of unknown origin are left out. Call this once for each sale.
     ///
     /// # Errors
     /// The store could not be read.
-    async fn attribute_oversell_under(
+    async fn attribute_oversell(
         &self,
-        _seller: StrategyKey,
-        _product: &Product,
-        _sale: &Sold,
-    ) -> Result<Vec<(StrategyKey, u64)>, BackendError> {
-        Ok(Vec::new())
-    }
+        seller: StrategyId,
+        product: &Product,
+        sale: &Sold,
+    ) -> Result<Vec<(StrategyId, u64)>, BackendError>;
 
-    /// Registers `token` as the highest fencing token seen, so that the store rejects older ones.
-    /// Returns false if `token` itself is stale.
+    /// Registers `token`, which the lock of `strategy` has issued, so that the store rejects older
+    /// ones. Returns false if `token` itself is stale.
     ///
     /// After a reset, this does nothing: a holder from before the reset must not block clients that
     /// buy without a fencing token now. Its own write carries the old `generation`, and is
@@ -238,28 +232,13 @@ pub trait Stock: IdempotencyStore + Send + Sync {
     ///
     /// # Errors
     /// [`BackendError::Unknown`]: the token may have been registered.
-    #[doc(alias("register_fencing_token", "highest_fencing_token"))]
-    async fn raise_bar(
+    async fn register_fencing_token(
         &self,
+        strategy: StrategyId,
         product: &Product,
         generation: &Generation,
         token: u64,
     ) -> Result<bool, BackendError>;
-
-    /// Like [`Self::raise_bar`], for a token that the lock of `strategy` has issued; see
-    /// [`Self::write_under`].
-    ///
-    /// # Errors
-    /// Those of [`Self::raise_bar`].
-    async fn register_token_under(
-        &self,
-        _strategy: StrategyKey,
-        product: &Product,
-        generation: &Generation,
-        token: u64,
-    ) -> Result<bool, BackendError> {
-        self.raise_bar(product, generation, token).await
-    }
 
     /// Checks and reduces the stocks, and adds the sales to the ledgers, in one atomic step. With a
     /// `key`, the result is stored in the same step; if the key has a stored result, nothing is

@@ -1,118 +1,31 @@
-//! Strategy metadata: name, guarantees and required backend.
+//! The vocabulary that describes a strategy: its id, its kind of exclusion and its guarantee.
 
-#[doc(hidden)]
-pub mod details;
+pub mod commands;
 pub mod id;
+pub mod map;
 pub mod server;
-pub mod table;
 
 use std::fmt;
-use tokio::time::Duration;
 
 use strum::{Display, IntoStaticStr};
 
-pub use self::id::StrategyId;
-use self::server::{Backend, Store};
-use locklab_locks::{lock::redlock, step::Step};
+pub use self::{id::StrategyId, map::StrategyMap};
 
-/// A named concurrency control strategy: one row of the table.
-#[derive(Debug, Clone, Copy)]
-#[allow(clippy::disallowed_fields, reason = "the derives read every field")]
-pub struct Strategy {
-    /// The id of the strategy. An added strategy has that of a stand-in with its store and family.
-    pub id: StrategyId,
-    /// The value of `lock=`.
-    pub name: &'static str,
-    /// Whether the strategy grants leases.
-    pub family: Family,
-    /// The kind of server that holds the stock.
-    pub store: Store,
-    /// The kind of server that grants the leases.
-    pub backend: Backend,
-    /// The protocol, in one line.
-    pub summary: &'static str,
-    /// The statements that do the same elsewhere, if they are few.
-    pub code: &'static str,
-    /// What the strategy promises, and the test suite demands.
-    pub expected: Expected,
-    /// How the strategy can be made to fail.
-    pub fails: &'static str,
-    /// The steps of a purchase, in their order. Faults can strike at each of them.
-    pub steps: &'static [Step],
-    /// Whether the strategy sells several products in one order, all or nothing.
-    pub sells_carts: bool,
-    /// Whether a purchase may ask for its leases to be extended a limited number of times.
-    pub extends_leases: bool,
-    /// Whether its leases are renewed while their holders work.
-    pub renews_leases: bool,
-}
-
-impl Strategy {
-    /// Whether its leases have fencing tokens, which the store compares.
-    #[must_use]
-    pub fn has_fencing_token(&self) -> bool {
-        self.steps.contains(&Step::RaiseBar)
-    }
-
-    /// How long a lease is valid that was granted for `ttl`. Under Redlock that is less than the
-    /// TTL, because the clocks of several nodes may drift.
-    #[must_use]
-    pub fn validity(&self, ttl: Duration) -> Duration {
-        match self.backend {
-            Backend::Redlock => redlock::validity(ttl),
-            _ => ttl,
-        }
-    }
-
-    /// The shortest usable TTL, and why a shorter one cannot work. `None`: every TTL is usable.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn ttl_min(&self) -> Option<(Duration, &'static str)> {
-        if self.backend == Backend::Redlock {
-            return Some((Duration::from_millis(3), "subtracts a margin for clock drift"));
-        }
-        // Timers have a resolution of 1 ms, so a lease of 1 ms expires before its first renewal.
-        let reason = "must renew its lease before it expires";
-        self.renews_leases.then_some((Duration::from_millis(2), reason))
-    }
-
-    /// Whether it promises to sell exactly from several servers, at least while leases last.
-    #[must_use]
-    pub fn is_safe_on_many(&self) -> bool {
-        !matches!(
-            self.expected,
-            Expected::Oversells | Expected::OversellsOrSticks | Expected::ExactOnOneServer
-        )
-    }
-
-    /// Whether clients retry under contention, so that `retry=` has an effect. Otherwise there is
-    /// no exclusion, the sale is atomic, or the store blocks them.
-    #[must_use]
-    pub fn heeds_retry(&self) -> bool {
-        let settles = |step: &Step| matches!(step, Step::Take | Step::Enqueue | Step::LockRow);
-        self.has_lock() || self.family == Family::LockFree && !self.steps.iter().any(settles)
-    }
-
-    /// Whether a purchase can hold a lock that blocks others. False for `none`.
-    #[must_use]
-    pub fn has_lock(&self) -> bool {
-        self.family == Family::Lock && self.expected != Expected::Oversells
-    }
-
-    /// [`Self::lock_place`], unless the strategy has a backend of its own.
-    pub(crate) fn built_in_lock_place(&self) -> &'static str {
-        match self.expected {
-            // In the memory of the process.
-            Expected::ExactOnOneServer => self.name,
-            _ => self.backend.into(),
-        }
-    }
-
-    /// Whether purchases keep the rows locked that they read.
-    #[must_use]
-    pub fn locks_rows(&self) -> bool {
-        self.steps.contains(&Step::LockRow)
-    }
+/// What keeps concurrent purchases of a product apart.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Exclusion {
+    /// Nothing.
+    None,
+    /// A lock around the read, the work and the write.
+    Lease,
+    /// The database's lock on the product's row.
+    Row,
+    /// A check at the write that the stock is unchanged.
+    Version,
+    /// One step that checks and decrements the stock.
+    Atomic,
+    /// A queue with one consumer.
+    Queue,
 }
 
 /// Whether a strategy grants leases.

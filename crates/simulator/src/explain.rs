@@ -132,7 +132,7 @@ pub(crate) fn describe(event: Event) -> String {
 
 /// The command that replays a seed.
 fn command(case: &Case, seed: u64, excluded: &BTreeSet<usize>) -> String {
-    let name = case.strategy.row().name;
+    let name = case.strategy.name();
     let mut command = format!("cargo run --package locklab-simulator -- {name} --seed {seed}");
     if !case.troubles.is_empty() {
         let faults: Vec<&str> = case.troubles.iter().map(Into::into).collect();

@@ -40,7 +40,7 @@ pub struct Store {
 
 /// An injected bug in what a client sends.
 #[derive(Debug, Clone, Copy)]
-pub enum Slip {
+pub enum Mutation {
     /// Replaces the first text with the second in scripts.
     Script(&'static str, &'static str),
     /// In the named command, replaces the second word with the third, or removes it if the third is
@@ -57,7 +57,7 @@ pub struct Server {
     /// Sees each command, and may change the store.
     pub before: Option<Before>,
     /// The injected client bug, if any.
-    pub slip: Option<Slip>,
+    pub mutation: Option<Mutation>,
     store: Store,
     scripts: BTreeMap<String, String>,
     sessions: BTreeMap<Connection, Session>,
@@ -195,7 +195,7 @@ impl Server {
         connection: Connection,
         mut command: Vec<String>,
     ) -> (Vec<Reply>, Vec<(Connection, Reply)>) {
-        if let Some(Slip::Word(name, right, wrong)) = self.slip
+        if let Some(Mutation::Word(name, right, wrong)) = self.mutation
             && command.first().is_some_and(|it| it == name)
         {
             command.iter_mut().filter(|word| *word == right).for_each(|it| wrong.clone_into(it));
@@ -276,8 +276,8 @@ impl Server {
             }
             ["SCRIPT", "LOAD", code] => {
                 let hash = redis::Script::new(code).get_hash().to_owned();
-                let code = match self.slip {
-                    Some(Slip::Script(right, wrong)) => code.replace(right, wrong),
+                let code = match self.mutation {
+                    Some(Mutation::Script(right, wrong)) => code.replace(right, wrong),
                     _ => code.to_owned(),
                 };
                 self.scripts.insert(hash.clone(), code);

@@ -16,7 +16,7 @@ use self::history::Role;
 use crate::{
     Search,
     explain::describe,
-    fake_redis::Slip,
+    fake_redis::Mutation,
     schedule::{self, Buyer, Case, Event, FaultKind, Plan},
     search_seeds,
     simulation::Seen,
@@ -61,7 +61,7 @@ pub enum Primitive {
 pub struct PrimitiveCase<'a> {
     primitive: Primitive,
     faults: &'a [FaultKind],
-    slip: Option<Slip>,
+    mutation: Option<Mutation>,
 }
 
 impl fmt::Display for PrimitiveCase<'_> {
@@ -78,13 +78,13 @@ impl<'a> PrimitiveCase<'a> {
     /// The case of this primitive under these faults.
     #[must_use]
     pub fn new(primitive: Primitive, faults: &'a [FaultKind]) -> Self {
-        Self { primitive, faults, slip: None }
+        Self { primitive, faults, mutation: None }
     }
 
     /// Plants a bug in the commands that the clients send.
     #[must_use]
-    pub fn with_bug(self, slip: Slip) -> Self {
-        Self { slip: Some(slip), ..self }
+    pub fn with_bug(self, mutation: Mutation) -> Self {
+        Self { mutation: Some(mutation), ..self }
     }
 
     /// Runs up to `seeds` seeds from 0, on all cores, until one finds a violation.

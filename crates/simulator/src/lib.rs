@@ -30,12 +30,12 @@ pub struct Search {
     /// The first seed with a finding.
     pub found: Option<u64>,
     /// How often each hard case occurred.
-    pub met: Met,
+    pub coverage: Coverage,
 }
 
 /// Coverage counters: how often each hard case for a lock occurred.
 #[derive(Debug, Default, Clone, Copy)]
-pub struct Met {
+pub struct Coverage {
     /// Purchases whose lease expired before they were done.
     pub expired: u64,
     /// Lost replies to commands that were executed.
@@ -44,7 +44,7 @@ pub struct Met {
     pub split: u64,
 }
 
-impl Met {
+impl Coverage {
     /// Adds the other's counters.
     pub fn add(&mut self, other: Self) {
         self.expired += other.expired;
@@ -89,7 +89,7 @@ fn search_seeds(
         while let Some(seed) = next() {
             let report = play(seed).map_err(|error| format!("{case}, seed {seed}: {error}"))?;
             let mut search = search.lock();
-            search.met.add(report.met);
+            search.coverage.add(report.coverage);
             if !report.findings.is_empty() {
                 search.found = Some(search.found.map_or(seed, |other| other.min(seed)));
             }

@@ -9,7 +9,7 @@ use clap::{
 };
 use locklab_shop::{number, strategy::StrategyId};
 use locklab_simulator::{
-    Met, cases, explain,
+    Coverage, cases, explain,
     holder_set::{self, Primitive, PrimitiveCase},
     schedule::{Case, FaultKind},
     search,
@@ -53,7 +53,7 @@ struct Arguments {
 
 /// Accepts only strategies whose backend is simulated. Others would sell nothing, and so pass.
 fn simulated() -> impl TypedValueParser<Value = StrategyId> {
-    let names = cases::EXACT.iter().chain(cases::BROKEN).map(|case| case.strategy.row().name);
+    let names = cases::EXACT.iter().chain(cases::BROKEN).map(|case| case.strategy.name());
     PossibleValuesParser::new(names.collect::<BTreeSet<_>>()).try_map(|name| name.parse())
 }
 
@@ -101,7 +101,7 @@ fn main() -> Result<ExitCode, Box<dyn Error>> {
     } else {
         (cases::EXACT, cases::BROKEN)
     };
-    let mut coverage = Met::default();
+    let mut coverage = Coverage::default();
     let mut all_reproduced = true;
     let mut has_failed = false;
     for case in broken {
@@ -114,7 +114,7 @@ fn main() -> Result<ExitCode, Box<dyn Error>> {
     }
     for case in exact {
         let search = search(case, seeds, None)?;
-        coverage.add(search.met);
+        coverage.add(search.coverage);
         has_failed |= search.found.is_some();
         match search.found {
             Some(seed) => writeln!(out, "{}", explain(case, seed, None)?)?,
@@ -126,7 +126,7 @@ fn main() -> Result<ExitCode, Box<dyn Error>> {
             has_failed |= fails(&PrimitiveCase::new(primitive, faults), seeds)?;
         }
     }
-    let Met { expired, lost, split } = coverage;
+    let Coverage { expired, lost, split } = coverage;
     writeln!(out, "Coverage: {expired} expired leases, {lost} lost replies, {split} split votes")?;
     if !has_failed && selected.is_none() && (!all_reproduced || coverage.lacks().is_some()) {
         writeln!(out, "Inconclusive: coverage is too low. Run more --seeds.")?;

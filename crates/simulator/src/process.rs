@@ -79,7 +79,7 @@ impl Process {
         (recorder, recording): (Recorder, Vec<RecorderTask>),
     ) -> Result<Self, Box<dyn Error>> {
         let registry = &setting.registry;
-        let redlock = if setting.strategy.row().backend == Backend::Redlock {
+        let redlock = if setting.strategy.definition().backend == Backend::Redlock {
             let connectors: Vec<_> =
                 (1..setting.servers).map(|it| network.way(number, it)).collect();
             let urls = (1..setting.servers).map(|_| URL);
@@ -116,13 +116,13 @@ impl Process {
             keep: Duration::MAX,
         });
         let condition = Arc::<Condition>::default();
-        if let Some(manager) = shop.lock_manager_of(setting.strategy.into()) {
+        if let Some(manager) = shop.lock_manager_of(setting.strategy) {
             let lock = Arc::clone(manager.lock());
             let bug = setting.blunder;
             let network = network.clone();
             let lock =
                 FaultyLock { lock, blunder: bug, condition: Arc::clone(&condition), network };
-            let metrics = Arc::new(LeaseMetrics::new(&**registry, setting.strategy.row().name));
+            let metrics = Arc::new(LeaseMetrics::new(&**registry, setting.strategy.name()));
             let manager = LockManager::new(Arc::new(lock), releases, metrics);
             shop = shop.under(setting.strategy, manager);
             tokio::spawn(pause_process(Arc::clone(&faults), Arc::clone(&condition)));

@@ -63,7 +63,7 @@ pub struct Case {
 
 impl fmt::Display for Case {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.strategy.row().name)?;
+        f.write_str(self.strategy.name())?;
         if self.is_hasty {
             f.write_str(" (no restart delay)")?;
         }
@@ -173,7 +173,7 @@ impl Case {
         let mut rng = SmallRng::seed_from_u64(seed);
         let count = rng.random_range(3..=5);
         let buyers = (0..count).map(|_| self.buyer(&mut rng)).collect();
-        let nodes = if self.strategy.row().backend == Backend::Redlock { NODES } else { 0 };
+        let nodes = if self.strategy.definition().backend == Backend::Redlock { NODES } else { 0 };
         let mut plan = Plan {
             units: rng.random_range(1..count),
             buyers,
@@ -218,7 +218,7 @@ impl Case {
     }
 
     fn buyer(&self, rng: &mut SmallRng) -> Buyer {
-        let row = self.strategy.row();
+        let row = self.strategy.definition();
         let policies =
             [RetryPolicy::Fixed, RetryPolicy::Jitter, RetryPolicy::Notify, RetryPolicy::Fifo];
         // Under these, work may outlast the TTL: the sale succeeds, or at least violates nothing.

@@ -30,8 +30,8 @@ use tokio::{
 };
 
 use crate::{
-    Met,
-    fake_redis::{Server, Slip, data::Data},
+    Coverage,
+    fake_redis::{Mutation, Server, data::Data},
     faulty_lock::LockBug,
     network::{Break, Cut, Network},
     process::{Process, Setting},
@@ -53,7 +53,7 @@ const RESETS_MAX: u32 = 20;
 #[derive(Debug, Clone, Copy)]
 pub enum Mistake {
     /// A bug in the commands sent to the servers.
-    Sent(Slip),
+    Sent(Mutation),
     /// A bug in how a lock handles replies.
     Treated(LockBug),
 }
@@ -64,7 +64,7 @@ pub struct Seen {
     /// The invariant violations. Empty if the run passed.
     pub findings: Vec<String>,
     /// How often each hard case occurred.
-    pub met: Met,
+    pub coverage: Coverage,
     /// A hash of all server events and their times.
     pub events: u64,
     /// The recorded history and the order ids, if requested.
@@ -115,14 +115,14 @@ impl<'a> Simulation<'a> {
     ) -> Result<Self, Box<dyn Error>> {
         RandomSource::seed_thread(seed);
         let source = RandomSource::default();
-        let (slip, bug) = match mutation {
-            Some(Mistake::Sent(slip)) => (Some(slip), None),
+        let (mutation, bug) = match mutation {
+            Some(Mistake::Sent(mutation)) => (Some(mutation), None),
             Some(Mistake::Treated(bug)) => (None, Some(bug)),
             None => (None, None),
         };
         let servers = (0..plan.servers).map(|number| Server::drifting(number, &source));
         let mut servers: Vec<Server> = servers.collect();
-        servers.iter_mut().for_each(|server| server.slip = slip);
+        servers.iter_mut().for_each(|server| server.mutation = mutation);
         let network = Network::new(servers, source.draw());
         tokio::spawn(network.clone().run());
         let setting = Setting {
@@ -165,16 +165,16 @@ impl<'a> Simulation<'a> {
             time::sleep(TTL).await;
         }
         let mut report = Seen { events: self.network.events(), ..Seen::default() };
-        report.met.lost = self.network.lost();
+        report.coverage.lost = self.network.lost();
         for (receipt, _) in &results {
             let Some(receipt) = receipt else { continue };
-            report.met.expired +=
+            report.coverage.expired +=
                 u64::from(receipt.violation.is_some() || receipt.outcome == Outcome::Lost);
             let is_split = receipt.votes.is_some_and(|votes| {
                 let quorum = (votes.granted + votes.refused + votes.failed) / 2 + 1;
                 votes.granted < quorum && votes.refused < quorum
             });
-            report.met.split += u64::from(is_split);
+            report.coverage.split += u64::from(is_split);
         }
         report.told = results.iter().map(|(receipt, _)| receipt.as_ref().map(told)).collect();
         self.judge(&results, began, &mut report);
@@ -204,7 +204,7 @@ impl<'a> Simulation<'a> {
             id: id(buyer),
             delay: buyer.work,
             ttl: TTL,
-            extensions: if strategy.row().extends_leases { 4 } else { 0 },
+            extensions: if strategy.definition().extends_leases { 4 } else { 0 },
             patience: retry_options,
             faults: Faults::new(faults, Arc::clone(&process.faults)),
             ..Order::of(strategy, self.product.clone())

@@ -5,7 +5,7 @@
 use std::{env, process::Command};
 
 use locklab_simulator::{
-    fake_redis::Slip,
+    fake_redis::Mutation,
     holder_set::{
         BREAKING, HARMLESS,
         Primitive::{self, ReentrantLock, RwLock, Semaphore},
@@ -26,8 +26,8 @@ fn assert_no_violation(faults: &[FaultKind], seeds: u64) {
         if let Some(seed) = search.found {
             panic!("{}", case.explain(seed).unwrap());
         }
-        let is_covered = search.met.expired > 0 && search.met.lost > 0;
-        assert_eq!(is_covered, faults == TOLERATED, "{case}: {:?}", search.met);
+        let is_covered = search.coverage.expired > 0 && search.coverage.lost > 0;
+        assert_eq!(is_covered, faults == TOLERATED, "{case}: {:?}", search.coverage);
     }
 }
 
@@ -64,10 +64,10 @@ fn clock_jumps_and_data_loss_break_each_primitive() {
 }
 
 /// The primitive, the faults, the right and the wrong script text, and the expected finding.
-type Mutation = (Primitive, &'static [FaultKind], &'static str, &'static str, &'static str);
+type Mutant = (Primitive, &'static [FaultKind], &'static str, &'static str, &'static str);
 
 #[rustfmt::skip]
-const MUTATIONS: [Mutation; 9] = [
+const MUTATIONS: [Mutant; 9] = [
     // A late release frees the permit of another holder.
     (Semaphore, TOLERATED, "return conflict() and -1 or 0",
      "redis.call('ZREM', set, redis.call('ZRANGE', set, 0, 0)[1] or '') return 0", "client"),
@@ -86,7 +86,7 @@ const MUTATIONS: [Mutation; 9] = [
 #[test]
 fn every_mutation_is_detected() {
     for (primitive, faults, right, wrong, finding) in MUTATIONS {
-        let case = PrimitiveCase::new(primitive, faults).with_bug(Slip::Script(right, wrong));
+        let case = PrimitiveCase::new(primitive, faults).with_bug(Mutation::Script(right, wrong));
         let found = case.search(1_000).unwrap().found;
         let seed = found.unwrap_or_else(|| panic!("{case} passes without `{right}`"));
         let findings = case.play(seed).unwrap().findings;

@@ -9,7 +9,7 @@ use locklab_shop::strategy::StrategyId::{
 };
 use locklab_simulator::{
     LockBug, cases,
-    fake_redis::Slip,
+    fake_redis::Mutation,
     schedule::{
         Case,
         FaultKind::{self, *},
@@ -23,12 +23,12 @@ const SEEDS: u64 = 10_000;
 /// Seeds that expose the rarest mistakes. They are tried first, only to save time.
 const KNOWN_SEEDS: [u64; 3] = [131, 206, 1_001];
 
-const fn sent(slip: Slip) -> Mistake {
-    Mistake::Sent(slip)
+const fn sent(mutation: Mutation) -> Mistake {
+    Mistake::Sent(mutation)
 }
 
 const fn script(right: &'static str, wrong: &'static str) -> Mistake {
-    sent(Slip::Script(right, wrong))
+    sent(Mutation::Script(right, wrong))
 }
 
 const fn treated(bug: LockBug) -> Mistake {
@@ -43,7 +43,7 @@ const MUTATIONS: [Row; 20] = [
     ("a release deletes whatever is there", Safe, &[Network, Leavers],
      script("if holder ~= ARGV[1] then return -1 end", "")),
     ("a grant does not look whether a client has the lock", Safe, &[],
-     sent(Slip::Word("SET", "NX", ""))),
+     sent(Mutation::Word("SET", "NX", ""))),
     ("a release tells no client", Safe, &[], script("redis.pcall('PUBLISH', ARGV[2], '')", "")),
     ("a waiter does not listen", Safe, &[], treated(LockBug::HearsNothing)),
     ("a claim that may hold the lock is left alone", Safe, &[Unheard],
@@ -70,7 +70,7 @@ const MUTATIONS: [Row; 20] = [
      script("then return {-1, ''} end", "then local out = true end")),
     ("a minority is enough", Redlock, &[], treated(LockBug::MinorityHolds)),
     ("nothing is watched between read and write", Optimistic, &[],
-     sent(Slip::Word("WATCH", "WATCH", "UNWATCH"))),
+     sent(Mutation::Word("WATCH", "WATCH", "UNWATCH"))),
     ("the stock may fall below zero", Atomic, &[],
      script("tonumber(found) < tonumber(item.quantity)", "false")),
     ("the answer to a sale is not kept", Queue, &[Network],

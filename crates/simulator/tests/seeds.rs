@@ -4,7 +4,7 @@
 
 use std::{env, process::Command, thread};
 
-use locklab_simulator::{Met, cases, explain, schedule::Case, search, simulation::play};
+use locklab_simulator::{Coverage, cases, explain, schedule::Case, search, simulation::play};
 
 /// How many seeds each case gets on every change.
 const SEEDS: u64 = 100;
@@ -15,14 +15,14 @@ const EXHAUSTIVE_SEEDS: u64 = 1_000;
 const KNOWN_SEED: u64 = 587;
 
 /// Fails unless all seeds of all cases are without findings.
-fn assert_no_violation(cases: &[Case], seeds: u64) -> Met {
-    let mut coverage = Met::default();
+fn assert_no_violation(cases: &[Case], seeds: u64) -> Coverage {
+    let mut coverage = Coverage::default();
     for case in cases {
         let search = search(case, seeds, None).unwrap();
         if let Some(seed) = search.found {
             panic!("{}", explain(case, seed, None).unwrap());
         }
-        coverage.add(search.met);
+        coverage.add(search.coverage);
     }
     coverage
 }

@@ -2,7 +2,10 @@
 //! own task, leaks no lock, and blocks no other client.
 
 use futures_util::future::join_all;
-use locklab_shop::strategy::{Expected, Family, Strategy};
+use locklab_shop::{
+    registry::Definition,
+    strategy::{Expected, Family},
+};
 use tokio::time::{self, Duration};
 
 use crate::support::{
@@ -22,12 +25,12 @@ const COMMANDS_MAX: usize = 50;
 /// The command timeout of tests that hold a command, and need it to succeed afterwards.
 const HOLD_TIMEOUT: &str = "60s";
 
-fn locks() -> impl Iterator<Item = &'static Strategy> {
-    redis_strategies().filter(|it| it.family == Family::Lock)
+fn locks() -> impl Iterator<Item = &'static Definition> {
+    redis_strategies().filter(|it| it.family() == Family::Lock)
 }
 
 /// The locks that keep anybody out.
-fn exclusive_locks() -> impl Iterator<Item = &'static Strategy> {
+fn exclusive_locks() -> impl Iterator<Item = &'static Definition> {
     locks().filter(|it| it.expected != Expected::Oversells)
 }
 
@@ -94,14 +97,14 @@ async fn disconnect_between_retries_stores_no_result() {
 
 /// A lock of the registry, and a server that reaches Redis through a proxy.
 struct ProxiedLock {
-    lock: &'static Strategy,
+    lock: &'static Definition,
     redis: Redis,
     proxy: Proxy,
     server: Server,
 }
 
 impl ProxiedLock {
-    async fn start(lock: &'static Strategy, command_timeout: &str) -> Self {
+    async fn start(lock: &'static Definition, command_timeout: &str) -> Self {
         // The history is recorded when the purchase is over: those commands are none of its own.
         let flags = ["--command-timeout", command_timeout, "--history", "0"];
         let redis = Redis::start().await;

@@ -1,6 +1,6 @@
 //! `--latency` and `/latency`: relays, spikes, and the errors that name them.
 
-use locklab_shop::strategy_key::StrategyKey;
+use locklab_shop::registry::Definition;
 use reqwest::Method;
 use serde_json::json;
 use tokio::time::{Duration, Instant};
@@ -93,7 +93,7 @@ async fn each_backend_gets_its_own_latency() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::full(&["--latency=0", "--redlock-timeout=5s"]).await;
     for backend in ["redlock", "etcd", "zookeeper", "postgres", "mysql"] {
-        let row = StrategyKey::rows().find(|row| <&str>::from(row.backend) == backend).unwrap();
+        let row = Definition::all().find(|row| <&str>::from(row.backend) == backend).unwrap();
         // The first purchase also opens connections.
         assert_delayed(&server, row.name, Duration::ZERO).await;
         server.post(&format!("/latency?{backend}=100ms&for=5m")).await.with_status(200);

@@ -1,8 +1,8 @@
 //! `/locks`: the current lock holders, as the lock services report them.
 
 use locklab_shop::{
+    registry::Definition,
     strategy::{Expected, Family},
-    strategy_key::StrategyKey,
 };
 use reqwest::{Method, StatusCode, header::ACCEPT};
 use serde_json::{Value, json};
@@ -21,7 +21,7 @@ use crate::support::{
 #[cfg(feature = "slow-tests")]
 async fn every_held_lock_is_listed() {
     let server = Server::full(&[]).await;
-    let locks = StrategyKey::rows().filter(|it| it.family == Family::Lock);
+    let locks = Definition::all().filter(|it| it.family() == Family::Lock);
     for strategy in locks.filter(|it| it.expected != Expected::Oversells) {
         let lock = strategy.name;
         server.reset_for(lock, lock, 1_000).await;

@@ -1,6 +1,6 @@
 //! A TTL with which a strategy cannot sell is rejected, or named as the cause.
 
-use locklab_shop::strategy_key::StrategyKey;
+use locklab_shop::registry::Definition;
 use tokio::time::{self, Duration};
 
 use crate::support::{locklab_server::Server, redis_server::Redis};
@@ -10,7 +10,7 @@ use crate::support::{locklab_server::Server, redis_server::Redis};
 #[cfg(feature = "slow-tests")]
 async fn an_unusable_ttl_is_rejected_with_the_least_usable_one() {
     let server = Server::full(&[]).await;
-    for strategy in StrategyKey::rows() {
+    for strategy in Definition::all() {
         let lock = strategy.name;
         server.reset_for(lock, lock, 10).await;
         let buy = async |ms: u32| {

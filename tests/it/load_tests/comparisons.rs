@@ -3,7 +3,7 @@
 use std::{collections::BTreeSet, fs};
 
 use locklab_locks::wait::RetryPolicy;
-use locklab_shop::strategy::table::STRATEGIES;
+use locklab_shop::registry::Definition;
 use strum::VariantArray;
 
 use crate::{
@@ -86,7 +86,7 @@ async fn scripts_know_every_guarantee() {
     let path = folder.path().join("guarantees.js");
     fs::write(&path, script).unwrap();
     let run = k6(&server.url, path.to_str().unwrap(), &[]).await.assert_exit_code(0);
-    for strategy in STRATEGIES {
+    for strategy in Definition::standard() {
         let line = format!("<{}> {}", strategy.name, strategy.name != "none");
         assert!(run.text.contains(&line), "{line}: {}", run.text);
     }

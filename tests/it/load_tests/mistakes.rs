@@ -1,6 +1,6 @@
 //! `oversell-test.js` with `MISTAKE`.
 
-use locklab_locks::mistake::Mistake;
+use locklab_shop::mistake::Mistake;
 use serde_json::json;
 use strum::VariantArray;
 

@@ -1,22 +1,18 @@
 //! Cancel safety: dropping an acquire, a renewal, a release or a whole purchase at any await point
 //! leaks no lock.
 
-use std::sync::Arc;
-
 use futures_util::future::join_all;
 use locklab_locks::{
     clients::redis::RedisMode,
-    fault::{FaultMetrics, Faults},
     lock::{Attempt, ReleaseOutcome, WaitLimit, redlock::validity},
-    metrics::NOWHERE,
     token::OwnerToken,
 };
 use locklab_shop::{
-    order::{ExtendedOrder, Order},
+    order::Order,
     outcome::Outcome,
     product::Product,
+    registry::Definition,
     strategy::{Expected, server::Backend},
-    strategy_key::StrategyKey,
 };
 use tokio::{
     io,
@@ -72,7 +68,7 @@ async fn dropped_waiter_leaves_the_queue() {
                 done
             })
             .await;
-        assert_eq!(harness.count_leaked(products).await, 0, "{}", harness.strategy.row().name);
+        assert_eq!(harness.count_leaked(products).await, 0, "{}", harness.strategy.name());
     }
 }
 
@@ -90,7 +86,7 @@ async fn a_dropped_renewal_leaves_the_lease_as_it_was() {
                 done
             })
             .await;
-        assert_eq!(harness.count_leaked(products).await, 0, "{}", harness.strategy.row().name);
+        assert_eq!(harness.count_leaked(products).await, 0, "{}", harness.strategy.name());
     }
 }
 
@@ -115,7 +111,7 @@ async fn late_renewal_does_not_restore_a_released_lock() {
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn a_purchase_dropped_during_a_renewal_leaves_no_lock() {
-    let renewed = StrategyKey::rows().filter(|row| row.expected == Expected::ExactWhileRenewed);
+    let renewed = Definition::all().filter(|row| row.expected == Expected::ExactWhileRenewed);
     let product = Product::default();
     let tasks = renewed.flat_map(|row| MODES.map(|mode| (row, mode)));
     let tasks = tasks.map(async |(row, mode)| {
@@ -127,11 +123,10 @@ async fn a_purchase_dropped_during_a_renewal_leaves_no_lock() {
         // It is renewed after a third of that, and must still be there when it is looked for.
         let ttl = Duration::from_secs(9);
         let order = Order { delay: TTL, ttl, ..harness.order(&product) };
-        let order = ExtendedOrder::borrowed(harness.strategy, &order);
         // The first command with the key takes the lock, and the second renews it.
         proxy.hold_after(1, "lock:default");
         tokio::select! {
-            receipt = shop.execute(&order) => panic!("it works for longer: {receipt:?}"),
+            receipt = shop.purchase(&order) => panic!("it works for longer: {receipt:?}"),
             () = proxy.held() => {}
         }
         assert_eq!(harness.orphans("dropped"), 1);
@@ -170,14 +165,13 @@ async fn a_dropped_purchase_leaves_no_lock() {
         // With several nodes, the number of polls varies: the write may be stepped over.
         for _ in 0..ROUNDS_MAX {
             let dropped = harness.at_every_await(async |product, polls| {
-                shop.reset(&product, 2, Some(harness.strategy.stand_in())).await.unwrap();
+                shop.reset(&product, 2, Some(harness.strategy)).await.unwrap();
                 // The last drop may have closed an SQL connection. A new one must prepare its
                 // statements, which would shift the await points.
                 let warm_up = harness.order(&product);
-                shop.execute(&ExtendedOrder::borrowed(harness.strategy, &warm_up)).await;
+                shop.purchase(&warm_up).await;
                 let order = Order { delay: Duration::from_millis(5), ..harness.order(&product) };
-                drop_after(polls, shop.execute(&ExtendedOrder::borrowed(harness.strategy, &order)))
-                    .await
+                drop_after(polls, shop.purchase(&order)).await
             });
             products = dropped.await;
             if harness.orphans("write_unknown") >= 1 {
@@ -185,12 +179,12 @@ async fn a_dropped_purchase_leaves_no_lock() {
             }
         }
         let writing = harness.orphans("write_unknown");
-        assert!(writing >= 1, "{} was never dropped during its write", harness.strategy.row().name);
+        assert!(writing >= 1, "{} was never dropped during its write", harness.strategy.name());
         harness.flush().await;
         let mut leaked = 0;
         for product in products {
             let order = harness.order(&product);
-            let (next, _) = shop.execute(&ExtendedOrder::borrowed(harness.strategy, &order)).await;
+            let next = shop.purchase(&order).await;
             leaked += usize::from(next.outcome == Outcome::Busy);
         }
         assert_cancel_safe(&harness, leaked - writing);
@@ -204,16 +198,13 @@ async fn a_dropped_purchase_with_a_mistake_leaves_no_lock() {
     let url = redis.url();
     let mut harness = LockHarness::with_url(redis, url, "safe", RedisMode::Multiplexed).await;
     let shop = harness.shop();
-    let metrics = Arc::new(FaultMetrics::new(&**NOWHERE));
-    for mistake in harness.strategy.row().mistakes() {
+    for mistake in harness.strategy.definition().mistakes() {
         harness
             .at_every_await(async |_, polls| {
                 let product: Product = OwnerToken::random().as_str().parse().unwrap();
-                shop.reset(&product, 1, Some(harness.strategy.stand_in())).await.unwrap();
-                let faults = Faults::with_mistake(Vec::new(), Some(mistake), Arc::clone(&metrics));
-                let order = Order { faults, ..harness.order(&product) };
-                drop_after(polls, shop.execute(&ExtendedOrder::borrowed(harness.strategy, &order)))
-                    .await
+                shop.reset(&product, 1, Some(harness.strategy)).await.unwrap();
+                let order = Order { mistake: Some(mistake), ..harness.order(&product) };
+                drop_after(polls, shop.purchase(&order)).await
             })
             .await;
     }
@@ -258,10 +249,11 @@ async fn release_reports_how_the_lease_ended() {
 /// started to count then.
 #[tokio::test]
 async fn lease_starts_at_the_request_not_the_reply() {
-    let can_expire = |it: &LockHarness| it.strategy.row().expected != Expected::ExactOnOneServer;
+    let can_expire =
+        |it: &LockHarness| it.strategy.definition().expected != Expected::ExactOnOneServer;
     for mut harness in all_harnesses().await.into_iter().filter(can_expire) {
         // SQL clients read their sockets directly, and might never wait for a quick reply.
-        let url = match harness.strategy.row().backend {
+        let url = match harness.strategy.definition().backend {
             Backend::Postgres => Some(&mut harness.backends.postgres.url),
             Backend::MySql => Some(&mut harness.backends.mysql.url),
             _ => None,
@@ -273,7 +265,7 @@ async fn lease_starts_at_the_request_not_the_reply() {
                 LockHarness::on(harness.backends, redis, harness.strategy, RedisMode::Multiplexed)
                     .await;
         }
-        assert!(lease_starts_at_request(&harness).await, "{}", harness.strategy.row().name);
+        assert!(lease_starts_at_request(&harness).await, "{}", harness.strategy.name());
     }
 }
 
@@ -296,7 +288,7 @@ async fn relay_on_this_thread(url: &str) -> String {
 /// Whether a lease, and what it is renewed to, ends by the time at which the answer began to be
 /// waited for.
 async fn lease_starts_at_request(harness: &LockHarness) -> bool {
-    let row = harness.strategy.row();
+    let row = harness.strategy.definition();
     let claim = harness.claim(&Product::default());
     let lasts = if row.backend == Backend::Redlock { validity(TTL) } else { TTL };
     let (attempt, sent) = with_send_time(harness.lock.attempt(&claim)).await;

@@ -5,7 +5,7 @@ use locklab_locks::clients::{
     metrics::{BackendKind, BackendMetrics},
     redis::{RedisClient, RedisOptions},
 };
-use locklab_shop::{strategy::server::Backend, strategy_key::StrategyKey};
+use locklab_shop::{registry::Definition, strategy::server::Backend};
 use tokio::time::{self, Duration};
 
 use crate::support::{backends::Backends, polling::until, proxy::Proxy, redis_server::Redis};
@@ -36,14 +36,14 @@ async fn assert_every_strategy_sells(redis_mode: &str) {
     let backends = Backends::start().await;
     let (server, proxies) = backends.server_behind_proxies(&["--redis-mode", redis_mode]).await;
     let query = |lock| format!("product={lock}&lock={lock}&ttl=60s&wait=30s");
-    for row in StrategyKey::rows() {
+    for row in Definition::all() {
         server.wait_until_available(row.name).await;
         server.reset_for(row.name, row.name, 100).await;
         // Fills the pools.
         server.race(3, &query(row.name)).await;
     }
     join_all(proxies.iter().map(|(backend, proxy)| drop_idle(*backend, proxy))).await;
-    let failures = join_all(StrategyKey::rows().map(async |row| {
+    let failures = join_all(Definition::all().map(async |row| {
         let reply = server.post(&format!("/purchase?{}", query(row.name))).await;
         (reply.outcome() != "sold").then(|| format!("{}: {}", row.name, reply.text))
     }));

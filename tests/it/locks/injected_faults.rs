@@ -16,8 +16,8 @@ use locklab_shop::{
     order::{Order, receipt::Receipt},
     outcome::Outcome,
     product::Product,
+    registry::Definition,
     strategy::{StrategyId, server::Store},
-    strategy_key::StrategyKey,
 };
 use tokio::{task::JoinHandle, time::Duration};
 use tokio_util::sync::CancellationToken;
@@ -40,7 +40,7 @@ async fn faults_can_be_injected_at_every_step() {
     let server = backends.server(&[]);
     let mut crashes = 0.0;
     let series = "locklab_faults_injected_total{fault=\"crash\"}";
-    for strategy in StrategyKey::rows() {
+    for strategy in Definition::all() {
         let name = strategy.name;
         for step in strategy.steps.iter().map(|step| step.name()) {
             server.reset_for(name, name, 9).await;

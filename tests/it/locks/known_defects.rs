@@ -107,7 +107,7 @@ use locklab_shop::{
 /// The locks that are a key in Redis.
 fn redis_locks() -> impl Iterator<Item = (&'static str, Expected)> {
     let elsewhere = [Expected::Oversells, Expected::ExactOnOneServer];
-    let locks = redis_strategies().filter(|row| row.family == Family::Lock);
+    let locks = redis_strategies().filter(|row| row.family() == Family::Lock);
     locks.map(|row| (row.name, row.expected)).filter(move |(_, it)| !elsewhere.contains(it))
 }
 

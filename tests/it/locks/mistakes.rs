@@ -1,9 +1,6 @@
 //! `mistake=`: which defence survives which misuse of a lock, and what reports say about it.
 
-use std::sync::Arc;
-
-use locklab_locks::{fault::Faults, mistake::Mistake};
-use locklab_shop::{order::Order, strategy::StrategyId, strategy_key::StrategyKey};
+use locklab_shop::{mistake::Mistake, order::Order, registry::Definition, strategy::StrategyId};
 use reqwest::{Method, Response};
 use serde_json::{Value, json};
 use tokio::task::JoinHandle;
@@ -102,7 +99,7 @@ impl Instances {
 }
 
 fn applies(lock: &str, mistake: &str) -> bool {
-    lock.parse::<StrategyKey>().unwrap().row().mistakes().any(|it| it.name() == mistake)
+    lock.parse::<StrategyId>().unwrap().definition().mistakes().any(|it| it.name() == mistake)
 }
 
 #[tokio::test]
@@ -144,7 +141,7 @@ async fn the_table_of_defences_is_what_servers_record() {
 async fn every_lock_sells_and_is_released_with_each_mistake() {
     let backends = Backends::start().await;
     let server = backends.server(&[]);
-    for strategy in StrategyKey::rows() {
+    for strategy in Definition::all() {
         let lock = strategy.name;
         for mistake in strategy.mistakes().map(|it| it.name()) {
             server.reset_for(lock, "a", 2).await;
@@ -200,7 +197,7 @@ async fn a_mistake_is_authorized_validated_and_counted() {
     let series = r#"locklab_mistakes_total{lock="safe",mistake="wrong-key"}"#;
     assert_eq!(server.metric(series).await, 1.0);
     assert_eq!(post("mistake=typo").await.with_status(400).json["valid"], json!(MISTAKES));
-    let locks = StrategyKey::all().map(|id| id.row().name);
+    let locks = StrategyId::all().map(|id| id.name());
     for lock in locks.filter(|lock| !applies(lock, "get-then-set")) {
         let reply = post(&format!("lock={lock}&mistake=get-then-set")).await.with_status(400);
         assert!(reply.text.contains("naive, safe, watchdog, fenced"), "{}", reply.text);
@@ -339,8 +336,7 @@ async fn a_purchase_without_the_products_lock_has_no_lease_to_revoke() {
     let shops = SimulatedShops::with_stock(StrategyId::Naive, 9).await;
     let process = &shops.processes[0];
     for mistake in [Mistake::EarlyRelease, Mistake::WrongKey] {
-        let faults = Faults::with_mistake(Vec::new(), Some(mistake), Arc::clone(&process.faults));
-        let order = Order { faults, ..shops.order(60_000, 1_000) };
+        let order = Order { mistake: Some(mistake), ..shops.order(60_000, 1_000) };
         let revoke =
             async || process.shop.end_by_force(&order.items[0].product, order.id.as_str()).await;
         let (_, revoked) = tokio::join!(shops.purchase(0, order.clone()), after(500, revoke));

@@ -5,11 +5,11 @@ use locklab_locks::wait::RetryPolicy;
 use locklab_shop::{
     order::{Order, receipt::Receipt},
     outcome::Outcome,
+    registry::Definition,
     strategy::{
-        Strategy, StrategyId,
+        StrategyId,
         server::{Backend, Store},
     },
-    strategy_key::StrategyKey,
 };
 use strum::VariantArray;
 
@@ -22,13 +22,13 @@ use crate::support::{
 };
 
 /// The locks that a purchase can hold.
-fn locks() -> impl Iterator<Item = &'static Strategy> {
-    StrategyKey::rows().filter(|row| row.has_lock())
+fn locks() -> impl Iterator<Item = &'static Definition> {
+    Definition::all().filter(|row| row.has_lock())
 }
 
 /// Whether the simulator can run a strategy.
-fn is_simulated(row: &Strategy) -> bool {
-    !row.key().is_added()
+fn is_simulated(row: &Definition) -> bool {
+    !row.id.is_added()
         && row.store == Store::Redis
         && matches!(row.backend, Backend::Redis | Backend::Redlock)
 }
@@ -152,7 +152,7 @@ async fn retry_limit_holds_for_the_whole_purchase() {
 async fn a_release_wakes_one_waiter() {
     const BUYERS: usize = 40;
     for row in locks().filter(|row| is_simulated(row)) {
-        let shops = SimulatedShops::with_stock(row.key().stand_in(), BUYERS as u64).await;
+        let shops = SimulatedShops::with_stock(row.id, BUYERS as u64).await;
         let receipts = sell_to_all(&shops, 0, BUYERS, RetryPolicy::Notify).await;
         let retries: usize = receipts.iter().map(|receipt| receipt.retries as usize).sum();
         // One retry after subscribing, and a few after releases. Waking all would take 40² / 2.
@@ -181,9 +181,9 @@ async fn a_release_wakes_one_waiter_on_real_backends() {
 /// A crashed holder sends no notification. The expiry of its lease ends the wait instead.
 #[tokio::test(start_paused = true)]
 async fn the_ttl_of_a_dead_holder_ends_the_wait() {
-    for row in locks().filter(|row| is_simulated(row) && row.key() != StrategyId::Mutex) {
+    for row in locks().filter(|row| is_simulated(row) && row.id != StrategyId::Mutex) {
         for policy in [RetryPolicy::Notify, RetryPolicy::Fifo] {
-            let shops = SimulatedShops::with_stock(row.key().stand_in(), 1).await;
+            let shops = SimulatedShops::with_stock(row.id, 1).await;
             let faults = shops.fault("crash@after-acquire");
             shops.buy(Order { faults, ..shops.order(4_000, 1) }, Outcome::Error).await;
             let next = sell_to_all(&shops, 1, 1, policy).await.remove(0);

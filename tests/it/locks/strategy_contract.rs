@@ -5,8 +5,8 @@
 
 use locklab_shop::{
     outcome::Outcome::Sold,
-    strategy::{Expected, Strategy, StrategyId},
-    strategy_key::StrategyKey,
+    registry::Definition,
+    strategy::{Expected, StrategyId},
 };
 
 use crate::support::{
@@ -105,12 +105,12 @@ contract! {
     }
 }
 
-fn strategy(module: &str) -> &'static Strategy {
-    module.replace('_', "-").parse::<StrategyId>().unwrap().row()
+fn strategy(module: &str) -> &'static Definition {
+    module.replace('_', "-").parse::<StrategyId>().unwrap().definition()
 }
 
 /// Starts servers, and only the backends that the strategy needs.
-async fn deploy<const SERVERS: usize>(row: &Strategy) -> (Backends, [Server; SERVERS]) {
+async fn deploy<const SERVERS: usize>(row: &Definition) -> (Backends, [Server; SERVERS]) {
     let backends = match shared_servers::servers(&[row.name]).await {
         Some(backends) => backends,
         None => Backends::redis_only(Redis::start().await),
@@ -122,23 +122,23 @@ async fn deploy<const SERVERS: usize>(row: &Strategy) -> (Backends, [Server; SER
     (backends, servers)
 }
 
-async fn on_one_server(row: &Strategy) {
+async fn on_one_server(row: &Definition) {
     let (_backends, [server]) = deploy(row).await;
     sell_one_unit(&server, &[row]).await;
     conserve_units(&server, &[row]).await;
 }
 
-async fn on_two_servers(row: &Strategy) {
+async fn on_two_servers(row: &Definition) {
     let (_backends, servers) = deploy(row).await;
     sell_one_unit_at_both(&servers, &[row]).await;
 }
 
-async fn after_lease_expiry(row: &Strategy) {
+async fn after_lease_expiry(row: &Definition) {
     let (backends, servers) = deploy(row).await;
     assert_lease_loss_outcome(&backends, &servers, row).await;
 }
 
-async fn during_long_work(row: &Strategy) {
+async fn during_long_work(row: &Definition) {
     let (backends, servers) = deploy(row).await;
     renew_during_long_work(&backends, &servers, row).await;
 }
@@ -146,9 +146,9 @@ async fn during_long_work(row: &Strategy) {
 /// Added strategies need no entry in `contract!`.
 #[tokio::test]
 async fn added_strategies_keep_their_guarantees() {
-    let added = Vec::from_iter(StrategyKey::all().filter(|it| it.is_added()));
+    let added = Vec::from_iter(StrategyId::all().filter(|it| it.is_added()));
     assert!(!added.is_empty());
-    for row in added.into_iter().map(StrategyKey::row) {
+    for row in added.into_iter().map(StrategyId::definition) {
         on_one_server(row).await;
         on_two_servers(row).await;
         if row.has_lock() && row.expected != Expected::ExactOnOneServer {
@@ -162,12 +162,12 @@ async fn added_strategies_keep_their_guarantees() {
 
 #[test]
 fn every_strategy_has_its_contract_tests() {
-    for row in StrategyId::all().map(StrategyId::row) {
+    for row in StrategyId::standard().map(StrategyId::definition) {
         let module = row.name.replace('-', "_");
         let entry = (module.as_str(), row.expected);
         assert!(TESTED.contains(&entry), "add {entry:?} to `contract!`");
     }
-    assert_eq!(TESTED.len(), StrategyId::all().count());
+    assert_eq!(TESTED.len(), StrategyId::standard().count());
 }
 
 /// The next buyer acquires the lock during the work, and both sell the one unit. The receipt and
@@ -175,9 +175,12 @@ fn every_strategy_has_its_contract_tests() {
 #[tokio::test(start_paused = true)]
 async fn work_longer_than_the_ttl_oversells() {
     let past_ttl = [Expected::ExactWithinTtl, Expected::OversellsOrSticks];
-    for row in StrategyId::all().map(StrategyId::row).filter(|it| past_ttl.contains(&it.expected)) {
+    for row in StrategyId::standard()
+        .map(StrategyId::definition)
+        .filter(|it| past_ttl.contains(&it.expected))
+    {
         let name = row.name;
-        let shops = SimulatedShops::with_stock(row.key().stand_in(), 1).await;
+        let shops = SimulatedShops::with_stock(row.id, 1).await;
         let second = after(5_000, async || shops.buy_from(1, shops.order(4_000, 1), Sold).await);
         let (first, second) = tokio::join!(shops.buy(shops.order(4_000, 12_000), Sold), second);
         assert!(first.violation.is_some() && second.violation.is_none(), "{first:?} {second:?}");
@@ -252,7 +255,7 @@ async fn delayed_write_does_not_overlap_the_next_holder() {
 /// No row of the registry is left blank.
 #[test]
 fn strategy_registry_is_complete() {
-    for strategy in StrategyKey::rows() {
+    for strategy in Definition::all() {
         assert!(!strategy.summary.is_empty() && !strategy.fails.is_empty(), "{}", strategy.name);
         assert!(!strategy.steps.is_empty(), "{}", strategy.name);
     }

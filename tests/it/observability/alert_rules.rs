@@ -6,10 +6,7 @@ use std::{
 };
 
 use locklab_locks::wait::RetryPolicy;
-use locklab_shop::{
-    strategy::{Strategy, table::STRATEGIES},
-    strategy_key::StrategyKey,
-};
+use locklab_shop::registry::Definition;
 use serde_json::Value;
 use strum::VariantArray;
 
@@ -163,12 +160,12 @@ fn the_runbook_has_a_section_for_every_alert() {
 }
 
 /// The strategies and the retry policies that a text names in code style.
-fn named_in(text: &str) -> (Vec<&'static Strategy>, Vec<&'static str>) {
+fn named_in(text: &str) -> (Vec<&'static Definition>, Vec<&'static str>) {
     let code = text.split('`').skip(1).step_by(2);
     let code: Vec<&str> = code.filter_map(|it| it.rsplit('=').next()).collect();
     let policies = RetryPolicy::VARIANTS.iter().map(|it| it.name());
     (
-        StrategyKey::rows().filter(|it| code.contains(&it.name)).collect(),
+        Definition::all().filter(|it| code.contains(&it.name)).collect(),
         policies.filter(|it| code.contains(it)).collect(),
     )
 }
@@ -197,8 +194,8 @@ fn no_alert_recommends_what_is_already_in_use() {
             let (used, used_policies) = named_in(cells[0]);
             assert!(policies.iter().all(|it| !used_policies.contains(it)), "{name}: {line}");
             for advised in strategies {
-                let is_news = |it: &&Strategy| {
-                    it.key() != advised.key()
+                let is_news = |it: &&Definition| {
+                    it.id != advised.id
                         && !(it.renews_leases && advised.renews_leases)
                         && !(it.has_fencing_token() && advised.has_fencing_token())
                 };
@@ -208,9 +205,9 @@ fn no_alert_recommends_what_is_already_in_use() {
     }
     let rows = section("TtlViolations").lines().filter_map(|line| line.split_once(" | "));
     let covered = rows.flat_map(|(strategies, _)| named_in(strategies).0);
-    let covered = covered.filter(|it| !it.key().is_added()).map(|it| it.name);
-    let has_lease = |it: &&Strategy| (it.has_lock() || it.renews_leases) && it.name != "mutex";
-    let expected = STRATEGIES.iter().filter(has_lease).map(|it| it.name);
+    let covered = covered.filter(|it| !it.id.is_added()).map(|it| it.name);
+    let has_lease = |it: &&Definition| (it.has_lock() || it.renews_leases) && it.name != "mutex";
+    let expected = Definition::standard().filter(has_lease).map(|it| it.name);
     assert_eq!(BTreeSet::from_iter(covered), BTreeSet::from_iter(expected));
 }
 

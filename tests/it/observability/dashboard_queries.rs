@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use locklab_shop::{metrics::exporter, strategy_key::StrategyKey};
+use locklab_shop::{metrics::exporter, registry::Definition};
 use serde_json::Value;
 
 use crate::support::{
@@ -143,7 +143,7 @@ fn guarantees_are_shown_in_words() {
     let dashboards = Dashboard::all();
     let strategies = dashboards.iter().find(|it| it.file == "strategies.json").unwrap();
     let mappings = column_property(strategies.panels()[0], "Guarantee", "mappings").unwrap();
-    for row in StrategyKey::rows() {
+    for row in Definition::all() {
         let label: &str = row.expected.into();
         let words = text(&mappings[0]["options"][label], "text");
         assert!(!words.is_empty() && !words.contains('_'), "{label}: {words:?}");

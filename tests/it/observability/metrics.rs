@@ -11,8 +11,8 @@ use std::{
 use flate2::read::GzDecoder;
 use locklab_shop::{
     outcome::Outcome,
+    registry::Definition,
     strategy::{Family, server::Backend},
-    strategy_key::StrategyKey,
 };
 use reqwest::Method;
 use serde_json::Value;
@@ -56,7 +56,7 @@ async fn every_series_starts_at_zero() {
     let server = Server::full(&["--stock", "0"]).await;
     let metrics = server.get("/metrics").await.text;
     let starts_at_zero = |series: &str| assert_eq!(value(&metrics, series), 0.0, "{series}");
-    for strategy in StrategyKey::rows() {
+    for strategy in Definition::all() {
         let lock = strategy.name;
         for outcome in Outcome::VARIANTS.iter().map(<&str>::from) {
             let series =
@@ -67,7 +67,7 @@ async fn every_series_starts_at_zero() {
             let series = format!("locklab_{name}_total{{lock=\"{lock}\"}}");
             starts_at_zero(&series);
         }
-        if strategy.family == Family::Lock {
+        if strategy.family() == Family::Lock {
             for stage in ["work", "write", "release"] {
                 let name = "locklab_lock_ttl_violations_total";
                 let series = format!("{name}{{lock=\"{lock}\",stage=\"{stage}\"}}");
@@ -101,7 +101,7 @@ async fn only_configured_backends_have_series() {
         value(&text, "locklab_strategy_available{lock=\"safe\"}") == 1.0
     })
     .await;
-    for row in StrategyKey::rows() {
+    for row in Definition::all() {
         let is_redis_only = [row.store.into(), row.backend] == [Backend::Redis; 2];
         let label = format!("lock=\"{}\"", row.name);
         let series = text.lines().filter(|line| line.contains(&label)).count();

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::{Router, body::Bytes, extract::State, http::StatusCode, routing::post};
 use locklab_locks::step::Step;
-use locklab_shop::{strategy::Family, strategy_key::StrategyKey};
+use locklab_shop::{registry::Definition, strategy::Family};
 use opentelemetry_proto::tonic::{
     collector::trace::v1::ExportTraceServiceRequest,
     common::v1::any_value,
@@ -83,7 +83,7 @@ async fn purchase_spans_join_the_clients_trace() {
     let (url, spans) = collector().await;
     let server = Server::full(&["--otlp-endpoint", &url]).await;
     let traceparent = format!("00-{TRACE}-{CLIENT}-01");
-    for strategy in StrategyKey::rows() {
+    for strategy in Definition::all() {
         let name = strategy.name;
         server.wait_until_available(name).await;
         server.reset_for(name, name, 1).await;
@@ -91,7 +91,7 @@ async fn purchase_spans_join_the_clients_trace() {
     }
     end(server).await;
     let spans = spans.lock();
-    for strategy in StrategyKey::rows() {
+    for strategy in Definition::all() {
         let has_strategy = |span: &&Span| attribute(span, "lock").as_deref() == Some(strategy.name);
         let purchase =
             spans.iter().find(has_strategy).unwrap_or_else(|| panic!("{}", strategy.name));
@@ -109,7 +109,7 @@ async fn purchase_spans_join_the_clients_trace() {
         let mut steps: Vec<&Span> = steps.collect();
         steps.sort_by_key(|span| span.start_time_unix_nano);
         let names: Vec<&str> = steps.iter().map(|span| span.name.as_str()).collect();
-        let expected: &[&str] = match (strategy.family, strategy.name) {
+        let expected: &[&str] = match (strategy.family(), strategy.name) {
             (Family::Lock, _) => &["acquire", "read", "work", "write", "release"],
             (_, "queue") => &["queue"],
             _ if strategy.steps.contains(&Step::Read) => &["read", "work", "write"],

@@ -5,7 +5,7 @@ use std::{
     process::{Command, Stdio},
 };
 
-use locklab_shop::strategy_key::StrategyKey;
+use locklab_shop::registry::Definition;
 
 use crate::support::{
     binary::{command, run, text, usage_error},
@@ -245,10 +245,10 @@ fn typos_and_guesses_get_a_suggestion_before_the_list() {
 fn help_lists_the_strategies() {
     for name in ["compare", "crash", "deadlock", "nemesis", "oversell", "pause", "retry"] {
         let help = text(&run(&[name, "--help"]).stdout);
-        for strategy in StrategyKey::rows() {
+        for strategy in Definition::all() {
             let is_named = help.contains(&format!(" {}", strategy.name));
             // A deadlock takes two products at once.
-            let is_valid = name != "deadlock" || strategy.sells_carts;
+            let is_valid = name != "deadlock" || strategy.sells_carts();
             assert_eq!(is_named, is_valid, "{}: {help}", strategy.name);
         }
     }

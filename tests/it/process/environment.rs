@@ -9,7 +9,7 @@ use std::{
 
 use futures_util::future::join_all;
 use locklab_cli::Cli;
-use locklab_shop::strategy_key::StrategyKey;
+use locklab_shop::registry::Definition;
 use nix::{
     pty::openpty,
     sys::signal::{Signal, kill},
@@ -70,10 +70,10 @@ async fn embedded_servers_inherit_no_variables() {
     })
     .discard_log();
     // A reset ends holders at every lock service of its store, so all of them must be up.
-    for strategy in StrategyKey::rows() {
+    for strategy in Definition::all() {
         server.wait_until_available(strategy.name).await;
     }
-    for strategy in StrategyKey::rows() {
+    for strategy in Definition::all() {
         // Who has no fencing token is refused after one who had.
         let reset = format!("/reset?stock=1&lock={}", strategy.name);
         let buy = format!("/purchase?lock={}", strategy.name);

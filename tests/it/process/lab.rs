@@ -226,7 +226,7 @@ async fn dropped_lab_stops_its_tasks_and_embedded_servers() {
     let sold = lab.service().answer(get("/purchase?lock=queue&wait=60s")).await;
     assert_eq!(read(sold).await["outcome"], "sold");
     let (_, redis) =
-        lab.reach.iter().find(|(name, _)| name.ends_with("REDIS_URL")).unwrap().clone();
+        lab.child_env.iter().find(|(name, _)| name.ends_with("REDIS_URL")).unwrap().clone();
     assert!(connect(&redis).await.is_ok());
     drop(lab);
     until("the embedded Redis has stopped", async || connect(&redis).await.is_err()).await;
@@ -239,8 +239,7 @@ async fn an_own_lock_replaces_only_that_of_its_strategy() {
     static OWN: LazyLock<Arc<dyn Lock>> = LazyLock::new(|| Arc::new(NoLock));
     let config = Cli::parse_from(["locklab".to_owned()].into_iter().chain(timeout_flags())).config;
     let lab = Lab::open_with_lock(&config, StrategyId::Safe, |_| Arc::clone(&OWN)).await.unwrap();
-    let is_own =
-        |id: StrategyId| Arc::ptr_eq(lab.shop().lock_manager_of(id.into()).unwrap().lock(), &OWN);
+    let is_own = |id: StrategyId| Arc::ptr_eq(lab.shop().lock_manager_of(id).unwrap().lock(), &OWN);
     assert_eq!([StrategyId::Safe, StrategyId::Watchdog].map(is_own), [true, false]);
     lab.close().await;
 }

@@ -6,11 +6,8 @@ use std::collections::HashSet;
 
 use futures_util::future::join_all;
 use locklab_shop::{
-    strategy::{
-        Strategy,
-        server::{Backend, Store},
-    },
-    strategy_key::StrategyKey,
+    registry::Definition,
+    strategy::server::{Backend, Store},
 };
 use nix::sys::signal::{self, Signal};
 use reqwest::StatusCode;
@@ -29,9 +26,9 @@ use crate::support::{
 
 /// The strategies that have their lock or their stock at Redis. The others do beside a cluster what
 /// `contract.rs` has them do beside one Redis.
-fn strategies_using_redis() -> Vec<&'static Strategy> {
-    let uses_redis = |it: &&Strategy| it.store == Store::Redis || it.backend == Backend::Redis;
-    StrategyKey::rows().filter(uses_redis).collect()
+fn strategies_using_redis() -> Vec<&'static Definition> {
+    let uses_redis = |it: &&Definition| it.store == Store::Redis || it.backend == Backend::Redis;
+    Definition::all().filter(uses_redis).collect()
 }
 
 /// Buys one unit of each product.
@@ -181,7 +178,7 @@ async fn cross_slot_cart_is_rejected() {
     let server = Server::start(&EMBED);
     Nodes::without_failover(&server).await;
     let [cross_slot, same_slot] = [["red", "blue"], ["shoes:red", "shoes:blue"]];
-    for strategy in correct_redis_strategies().filter(|strategy| strategy.sells_carts) {
+    for strategy in correct_redis_strategies().filter(|strategy| strategy.sells_carts()) {
         let name = strategy.name;
         server.reset_each(&[cross_slot, same_slot].concat(), 5).await;
         let reply = buy(&server, &cross_slot, name).await.with_status(400);

@@ -1,7 +1,7 @@
 //! Connecting to a Redis Cluster: TLS, a minimal ACL, and replica acknowledgements.
 
 use futures_util::future::join_all;
-use locklab_shop::strategy::Strategy;
+use locklab_shop::registry::Definition;
 use nix::sys::signal::{self, Signal};
 use tempfile::TempDir;
 
@@ -116,7 +116,7 @@ async fn everything_works_over_tls() {
     ]);
     // These are at different nodes.
     for tag in ["a", "b"] {
-        for Strategy { name, .. } in redis_strategies() {
+        for Definition { name, .. } in redis_strategies() {
             let product = format!("{tag}:{name}");
             server.reset(&product, 9).await;
             let buy = format!("/purchase?product={product}&lock={name}");

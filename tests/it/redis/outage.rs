@@ -8,7 +8,7 @@ use locklab_locks::clients::{
     metrics::Op,
     redis::{RedisClient, RedisMode, RedisOptions},
 };
-use locklab_shop::{strategy::server::Store, strategy_key::StrategyKey};
+use locklab_shop::{registry::Definition, strategy::server::Store};
 use reqwest::StatusCode;
 use tokio::{
     process::Command,
@@ -38,7 +38,7 @@ async fn hung_redis_gives_503_then_recovers() {
     let server = backends.server(&SHORT_REDIS_TIMEOUT);
     server.reset_for("safe", "p", 10).await;
     let redis_strategies =
-        || StrategyKey::rows().filter(|it| it.store == Store::Redis).map(|it| it.name);
+        || Definition::all().filter(|it| it.store == Store::Redis).map(|it| it.name);
     for lock in redis_strategies() {
         server.reset_for(lock, lock, 10).await;
     }
@@ -242,7 +242,7 @@ async fn default_product_is_created_after_a_lost_command() {
 async fn flushed_scripts_are_reloaded() {
     let backends = Backends::start().await;
     let server = backends.server(&[]);
-    for lock in StrategyKey::rows().map(|row| row.name) {
+    for lock in Definition::all().map(|row| row.name) {
         server.reset_for(lock, lock, 1).await;
         let () = backends.redis.send(&["SCRIPT", "FLUSH", "SYNC"]).await;
         server

@@ -2,7 +2,7 @@
 
 use futures_util::future::join_all;
 use locklab_locks::clients::redlock::VOTER_KEY;
-use locklab_shop::strategy_key::StrategyKey;
+use locklab_shop::registry::Definition;
 use reqwest::StatusCode;
 
 use crate::support::{
@@ -53,7 +53,7 @@ async fn nothing_is_outside_of_the_prefix() {
     // So short a history that its oldest records go.
     let own = ["--redis-prefix", PREFIX, "--redlock-urls", &nodes, "--history", "5"];
     let server = backends.server_at(&url, &own);
-    for batch in Vec::from_iter(StrategyKey::rows().copied()).chunks(7) {
+    for batch in Vec::from_iter(Definition::all()).chunks(7) {
         join_all(batch.iter().map(|strategy| exercise_strategy(&server, strategy))).await;
     }
     for (redis, monitor) in servers.iter().zip(&mut monitors) {

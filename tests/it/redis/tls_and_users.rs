@@ -2,11 +2,8 @@
 
 use futures_util::future::join_all;
 use locklab_shop::{
-    strategy::{
-        Strategy,
-        server::{Backend, Store},
-    },
-    strategy_key::StrategyKey,
+    registry::Definition,
+    strategy::server::{Backend, Store},
 };
 
 use crate::support::{
@@ -47,8 +44,8 @@ async fn end_connections(redis: &Redis) {
 /// Every strategy sells that needs no servers but these, and its waiters are woken.
 async fn assert_all_sell(server: &Server, redis: &Redis, backends: &[Backend]) {
     let is_selected =
-        |row: &&Strategy| row.store == Store::Redis && backends.contains(&row.backend);
-    for row in StrategyKey::rows().filter(is_selected) {
+        |row: &&Definition| row.store == Store::Redis && backends.contains(&row.backend);
+    for row in Definition::all().filter(is_selected) {
         let name = row.name;
         server.reset(name, 5).await;
         server

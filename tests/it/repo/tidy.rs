@@ -4,7 +4,7 @@ mod imports;
 
 use std::path::Path;
 
-use locklab_shop::{metrics::exporter, strategy::Family, strategy_key::StrategyKey};
+use locklab_shop::{metrics::exporter, registry::Definition};
 
 use self::imports::{find_cycle, imports};
 use crate::support::repository::{files, package_files, read, root};
@@ -140,16 +140,15 @@ fn image_contains_the_embedded_files() {
     }
 }
 
-/// Every strategy's file begins with the same headings.
+/// Every strategy's file, or that of its algorithm, begins with the same headings.
 #[test]
 fn strategies_document_their_guarantees() {
-    for strategy in StrategyKey::rows() {
-        let room = match strategy.family {
-            _ if strategy.key().is_added() => "crates/shop/src/registry/bundled",
-            Family::Lock => "crates/locks/src/lock",
-            Family::LockFree => "crates/shop/src/lock_free",
-        };
-        let text = read(&format!("{room}/{}.rs", strategy.name.replace('-', "_")));
+    for strategy in Definition::all() {
+        let file = strategy.name.replace('-', "_");
+        let folders = ["shop/src/strategies", "shop/src/lock_free", "locks/src/lock"];
+        let paths = folders.map(|folder| root().join(format!("crates/{folder}/{file}.rs")));
+        assert!(paths[0].exists(), "{} needs its own file", strategy.name);
+        let text: String = paths.iter().filter_map(|it| std::fs::read_to_string(it).ok()).collect();
         for heading in [
             "Algorithm",
             "Guarantees",

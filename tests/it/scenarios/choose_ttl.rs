@@ -6,7 +6,7 @@ use std::{
     process::{Output, Stdio},
 };
 
-use locklab_shop::{strategy::Expected, strategy_key::StrategyKey};
+use locklab_shop::{registry::Definition, strategy::Expected};
 use serde_json::Value;
 
 use crate::support::{
@@ -286,7 +286,7 @@ async fn hold_times_are_read_from_a_history() {
 #[test]
 fn bad_input_is_rejected_with_its_line_number() {
     let past_ttl = [Expected::ExactWithinTtl, Expected::OversellsOrSticks];
-    let rows = StrategyKey::rows().filter(|row| past_ttl.contains(&row.expected));
+    let rows = Definition::all().filter(|row| past_ttl.contains(&row.expected));
     let locks =
         format!("[possible values: {}]", Vec::from_iter(rows.map(|row| row.name)).join(", "));
     for (flags, input, detail) in [

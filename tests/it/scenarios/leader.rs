@@ -94,10 +94,10 @@ async fn fenced_candidate_backs_off() {
     let harness = LockHarness::new("fenced", RedisMode::Multiplexed).await;
     let shop = harness.shop();
     let product = Product::default();
-    shop.reset(&product, 1, Some(harness.strategy.stand_in())).await.unwrap();
+    shop.reset(&product, 1, Some(harness.strategy)).await.unwrap();
     let redis = &harness.backends.redis;
     redis.send::<()>(&["HSET", "ledger:default", "bar", "1000000"]).await;
-    let manager = shop.leader_lock(harness.strategy.stand_in()).unwrap();
+    let manager = shop.leader_lock(harness.strategy).unwrap();
     let order = harness.order(&product);
     let since = Instant::now();
     let elections = async || redis.send::<Option<u64>>(&["GET", "fence:default"]).await;

@@ -99,7 +99,7 @@ fn purchase_stays_within_its_budget() {
     }
 
     let order = Order::of(BUDGETS[0].0.parse().unwrap(), product.clone());
-    let future = size_of_val(&*lab.shop().execute(&(&order).into())) as u64;
+    let future = size_of_val(&*lab.shop().purchase(&order)) as u64;
     let cause = "It has room for what lives across an await, and for each future that is awaited \
                  without a Box: `cargo +nightly rustc --lib -- -Zprint-type-sizes` lists them.";
     violations.extend(check_budget(

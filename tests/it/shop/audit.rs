@@ -5,11 +5,10 @@ use std::sync::Arc;
 use locklab_locks::{clients::redis::RedisMode, step::Step};
 use locklab_shop::{
     history::recorder,
-    order::ExtendedOrder,
     product::Product,
+    registry::Definition,
     stock::stores::Stocks,
     strategy::{Expected, Family, server::Store},
-    strategy_key::StrategyKey,
 };
 use reqwest::StatusCode;
 use serde_json::Value;
@@ -55,12 +54,12 @@ async fn history_writes_cause_no_conflicts() {
 #[tokio::test]
 async fn a_purchase_is_recorded_step_by_step() {
     let server = Server::full(&[]).await;
-    for strategy in StrategyKey::rows() {
+    for strategy in Definition::all() {
         let name = strategy.name;
         server.reset_for(name, name, 5).await;
         let reply = server.post(&format!("/purchase?product={name}&lock={name}&quantity=2")).await;
         let events = history(&server, name).await;
-        let expected: &[&str] = match (strategy.family, name) {
+        let expected: &[&str] = match (strategy.family(), name) {
             (Family::Lock, _) | (_, "queue") => {
                 &["invoke", "granted", "read", "written", "released", "ok"]
             }
@@ -145,7 +144,7 @@ async fn mutexes_of_two_servers_give_double_grants() {
 async fn the_history_agrees_with_the_ledger() {
     const BUYERS: usize = 10;
     let server = Server::full(&[]).await;
-    for strategy in StrategyKey::rows() {
+    for strategy in Definition::all() {
         let name = strategy.name;
         // Fewer than buyers: some are sold nothing.
         server.reset_for(name, name, 5).await;
@@ -287,7 +286,7 @@ async fn records_are_retried_until_stored() {
     let _tasks: JoinSet<()> = tasks.collect();
     stocks.of(Store::Redis).unwrap().open(&product, 1).await.unwrap();
     proxy.hold_at("history:default");
-    drop(recorder.start(&ExtendedOrder::borrowed(harness.strategy, &order)));
+    drop(recorder.start(&order));
     tokio::select! {
         _ = recorder.flush(Store::Redis) => panic!("it has nothing yet"),
         () = proxy.held() => proxy.cut(),
@@ -297,7 +296,7 @@ async fn records_are_retried_until_stored() {
     // What it refuses is lost, and each record of it counts.
     let () = redis.send(&["SET", "history:default", "broken"]).await;
     for _ in 0..2 {
-        drop(recorder.start(&ExtendedOrder::borrowed(harness.strategy, &order)));
+        drop(recorder.start(&order));
     }
     let dropped = || value(&harness.exporter.render(), "locklab_history_dropped_records_total");
     until("both are counted", async || dropped() == 2.0).await;

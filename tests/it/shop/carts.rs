@@ -5,8 +5,8 @@ use locklab_locks::wait::{RetryOptions, RetryPolicy};
 use locklab_shop::{
     order::Order,
     outcome::Outcome,
-    strategy::{Expected, Strategy, StrategyId},
-    strategy_key::StrategyKey,
+    registry::Definition,
+    strategy::{Expected, StrategyId},
 };
 use serde_json::{Value, json};
 
@@ -15,8 +15,8 @@ use crate::support::{
     simulated_shops::{REDIS, SimulatedShops, after, long_retry, ms},
 };
 
-fn cart_strategies() -> impl Iterator<Item = &'static Strategy> {
-    StrategyKey::rows().filter(|strategy| strategy.sells_carts)
+fn cart_strategies() -> impl Iterator<Item = &'static Definition> {
+    Definition::all().filter(|strategy| strategy.sells_carts())
 }
 
 /// Buys one unit of each product.
@@ -105,7 +105,7 @@ async fn aborted_cart_sells_nothing() {
 async fn overlapping_carts_do_not_oversell() {
     const BUYERS: usize = 8;
     let server = Server::full(&[]).await;
-    let exact = |strategy: &&Strategy| strategy.expected != Expected::Oversells;
+    let exact = |strategy: &&Definition| strategy.expected != Expected::Oversells;
     for strategy in cart_strategies().filter(exact) {
         let [a, b, c] = ["a", "b", "c"].map(|product| format!("{product}-{}", strategy.name));
         let a = a.as_str();

@@ -8,8 +8,8 @@ use std::{collections::BTreeMap, mem, sync::Arc};
 
 use futures_util::future::join_all;
 use locklab_shop::{
-    strategy::{Family, Strategy, server::Store},
-    strategy_key::StrategyKey,
+    registry::Definition,
+    strategy::{Family, server::Store},
 };
 use parking_lot::Mutex;
 use tokio::{
@@ -117,7 +117,7 @@ fn release(requests: impl IntoIterator<Item = Request>) {
     }
 }
 
-async fn units_sold(backends: &Backends, row: &Strategy) -> usize {
+async fn units_sold(backends: &Backends, row: &Definition) -> usize {
     let sql = format!("SELECT sold FROM locklab_products WHERE product = '{}'", row.name);
     let sold: i64 = match row.store {
         Store::Redis => {
@@ -130,10 +130,10 @@ async fn units_sold(backends: &Backends, row: &Strategy) -> usize {
 }
 
 /// Races [`CLIENTS`] purchases, and returns the rounds between their sales.
-async fn race(backends: &Backends, server: &Server, gate: &Gate, row: &Strategy) -> Vec<usize> {
+async fn race(backends: &Backends, server: &Server, gate: &Gate, row: &Definition) -> Vec<usize> {
     let lock = row.name;
     server.reset_for(lock, lock, 100).await;
-    let retry = if row.family == Family::Lock { "notify&cap=60s" } else { "fixed&base=1ms" };
+    let retry = if row.family() == Family::Lock { "notify&cap=60s" } else { "fixed&base=1ms" };
     let query = format!("product={lock}&lock={lock}&delay=0&ttl=60s&wait=60s&retry={retry}");
     let mut sold_in = Vec::new();
     let rounds = async {
@@ -161,7 +161,7 @@ fn documented(lock: &str) -> Option<usize> {
     cells.split(' ').next()?.parse().ok()
 }
 
-async fn assert_documented(backends: &Backends, server: &Server, gate: &Gate, row: &Strategy) {
+async fn assert_documented(backends: &Backends, server: &Server, gate: &Gate, row: &Definition) {
     let lock = row.name;
     server.wait_until_available(lock).await;
     let expected = documented(lock);
@@ -192,7 +192,7 @@ async fn every_strategy_takes_its_documented_round_trips_on_a_hot_key() {
         let flags = backends.flags_through(async |_, address| gate.proxy(address).await).await;
         let flags: Vec<&str> = flags.iter().map(String::as_str).chain(["--history=0"]).collect();
         let server = Server::start_async(&flags).await;
-        for row in StrategyKey::rows().filter(|row| row.store == store) {
+        for row in Definition::all().filter(|row| row.store == store) {
             assert_documented(backends, &server, &gate, row).await;
         }
     }))

@@ -5,12 +5,7 @@ use locklab_locks::{
     step::Step,
     wait::{RetryOptions, RetryPolicy},
 };
-use locklab_shop::{
-    order::{ExtendedOrder, Order},
-    outcome::Outcome,
-    strategy::StrategyId,
-    strategy_key::StrategyKey,
-};
+use locklab_shop::{order::Order, outcome::Outcome, registry::Definition, strategy::StrategyId};
 use nix::sys::signal::Signal;
 use reqwest::{Method, StatusCode};
 use serde_json::json;
@@ -97,7 +92,7 @@ async fn a_repeat_has_one_deadline_for_the_original_and_the_lock() {
         let patience = RetryOptions { wait: ms(3_000), gone, ..long_retry(RetryPolicy::Fixed) };
         let order = Order { patience, ..shops.order(5_000, 1) };
         let key = "key".parse().unwrap();
-        shops.processes[0].shop.execute_idempotent(&mut ExtendedOrder::from(&order), key).await.0
+        shops.processes[0].shop.purchase_idempotent(&mut order.clone(), key).await
     };
     let gone = CancellationToken::new();
     let (_, repeat, ()) = tokio::join!(
@@ -113,7 +108,7 @@ async fn a_repeat_has_one_deadline_for_the_original_and_the_lock() {
 #[tokio::test]
 async fn same_key_replays_the_same_result() {
     let server = Server::full(&[]).await;
-    for strategy in StrategyKey::rows() {
+    for strategy in Definition::all() {
         let name = strategy.name;
         server.reset_for(name, name, 5).await;
         let query = format!("product={name}&lock={name}&quantity=2");
@@ -135,14 +130,14 @@ async fn same_key_replays_the_same_result() {
         assert_eq!(sold(&server, name).await, 2, "{name}");
     }
     let series = "locklab_purchases_repeated_total";
-    assert_eq!(server.metric(series).await, 3.0 * StrategyKey::all().count() as f64);
+    assert_eq!(server.metric(series).await, 3.0 * StrategyId::all().count() as f64);
 }
 
 /// The reply to the sale is lost: the buyer retries and learns that it was sold, once.
 #[tokio::test]
 async fn retry_after_a_lost_reply_gets_the_stored_result() {
     let server = Server::full(&[]).await;
-    for strategy in StrategyKey::rows() {
+    for strategy in Definition::all() {
         let name = strategy.name;
         let sale = [Step::Write, Step::Take];
         let step = strategy.steps.iter().find(|step| sale.contains(step)).unwrap().name();
@@ -173,7 +168,7 @@ async fn retry_after_a_lost_reply_gets_the_stored_result() {
 async fn concurrent_requests_with_one_key_sell_once() {
     let backends = Backends::start().await;
     let servers = ["a", "b"].map(|_| backends.server(&[]));
-    for strategy in StrategyKey::rows() {
+    for strategy in Definition::all() {
         let name = strategy.name;
         servers[0].reset_for(name, name, 20).await;
         let query = format!("product={name}&lock={name}&wait=60s&ttl=60s");
@@ -194,7 +189,7 @@ async fn result_survives_a_server_crash() {
     let victim = backends.server(&[]);
     let other = backends.server(&[]);
     let mut requests = Vec::new();
-    for strategy in StrategyKey::rows() {
+    for strategy in Definition::all() {
         let after = [Step::AfterWrite, Step::AfterTake];
         let step = strategy.steps.iter().find(|step| after.contains(step)).unwrap().name();
         let name = strategy.name;
@@ -204,13 +199,13 @@ async fn result_survives_a_server_crash() {
         requests.push(victim.request(Method::POST, &path).header("idempotency-key", "k").send());
     }
     let kill = async {
-        for strategy in StrategyKey::rows() {
+        for strategy in Definition::all() {
             until("it is sold", async || sold(&other, strategy.name).await == 1).await;
         }
         victim.signal(Signal::SIGKILL);
     };
     let (replies, ()) = tokio::join!(join_all(requests), kill);
-    for (strategy, reply) in StrategyKey::rows().zip(replies) {
+    for (strategy, reply) in Definition::all().zip(replies) {
         let name = strategy.name;
         // It is the consumer that pauses. The buyer looks for its answer every second, and may have
         // found it before the server died.
@@ -323,7 +318,7 @@ async fn in_flight_reused_and_invalid_keys_are_rejected() {
 #[tokio::test]
 async fn cart_has_one_stored_result() {
     let server = Server::full(&[]).await;
-    for strategy in StrategyKey::rows().filter(|strategy| strategy.sells_carts) {
+    for strategy in Definition::all().filter(|strategy| strategy.sells_carts()) {
         let name = strategy.name;
         let [a, b] = ["a", "b"].map(|product| format!("{product}-{name}"));
         let a = a.as_str();

@@ -11,8 +11,8 @@ use locklab_locks::{
 use locklab_shop::{
     outcome::Outcome,
     product::Product,
+    registry::Definition,
     strategy::{Expected, Family, server::Store},
-    strategy_key::StrategyKey,
 };
 use reqwest::{Method, StatusCode};
 use serde_json::json;
@@ -38,13 +38,13 @@ use crate::support::{
 async fn purchase_from_before_a_reset_cannot_sell_new_stock() {
     let backends = Backends::start().await;
     let lab = open(&backends).await;
-    for row in StrategyKey::rows().filter(|it| it.family == Family::Lock) {
-        let product = product(&lab, row.key(), 7).await;
+    for row in Definition::all().filter(|it| it.family() == Family::Lock) {
+        let product = product(&lab, row.id, 7).await;
         // Other holders pause after their last check, so no renewal detects the reset first.
         let is_session_lock = row.expected == Expected::ExactWhileConnected;
         let pause = if is_session_lock { "pause:60s@work" } else { PAUSE };
-        let purchase = paused(&lab, row.key(), &product, &[pause]).await;
-        let mut reset = lab.shop().reset(&product, 3, Some(row.key().stand_in()));
+        let purchase = paused(&lab, row.id, &product, &[pause]).await;
+        let mut reset = lab.shop().reset(&product, 3, Some(row.id));
         let receipt = if row.locks_rows() {
             let early = time::timeout(Duration::from_millis(200), &mut reset).await;
             assert!(early.is_err(), "{}: the reset did not wait for the row", row.name);
@@ -171,7 +171,7 @@ async fn a_key_from_before_a_reset_sells_nothing_without_a_lock() {
 async fn interrupted_reset_keeps_the_product_closed() {
     let backends = Backends::start().await;
     let server = backends.server(&[]);
-    for strategy in StrategyKey::rows() {
+    for strategy in Definition::all() {
         let name = strategy.name;
         server.reset_for(name, name, 9).await;
         let buy = format!("/purchase?product={name}&lock={name}");
@@ -295,7 +295,7 @@ async fn resets_do_not_make_a_lock_oversell() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::full(&[]).await;
     let unsafe_ones = [Expected::Oversells, Expected::OversellsOrSticks];
-    for strategy in StrategyKey::rows().filter(|it| !unsafe_ones.contains(&it.expected)) {
+    for strategy in Definition::all().filter(|it| !unsafe_ones.contains(&it.expected)) {
         let name = strategy.name;
         server.reset_for(name, name, 1).await;
         let query = format!("product={name}&lock={name}&delay=3ms");

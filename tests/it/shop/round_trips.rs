@@ -3,8 +3,8 @@
 use std::{collections::BTreeMap, ops::RangeInclusive};
 
 use locklab_shop::{
+    registry::Definition,
     strategy::{StrategyId, server::Backend},
-    strategy_key::StrategyKey,
 };
 use tokio::time::{self, Duration};
 
@@ -56,16 +56,16 @@ async fn assert_mode(
 async fn every_strategy_takes_its_exact_number_of_round_trips() {
     let backends = Backends::start().await;
     let (server, proxies) = backends.server_behind_proxies(&["--history=0"]).await;
-    for row in StrategyKey::rows() {
+    for row in Definition::all() {
         let lock = row.name;
-        let expected = row.key().details().round_trips as usize;
+        let expected = row.round_trips as usize;
         server.wait_until_available(lock).await;
         server.reset_for(lock, lock, PURCHASES_MAX as u64).await;
         let used = [row.backend, Backend::from(row.store)];
         let used = proxies.iter().filter(|(backend, _)| used.contains(backend));
         let used: Vec<&Proxy> = used.map(|(_, proxy)| proxy).collect();
         // The last requests of a queue's client and consumer race, and may share a pipeline.
-        let tolerance = usize::from(row.key() == StrategyId::Queue);
+        let tolerance = usize::from(row.id == StrategyId::Queue);
         assert_mode(&server, lock, &used, expected - tolerance..=expected + tolerance).await;
     }
 }

@@ -2,7 +2,7 @@
 //! sells one item, a cart and an order with an idempotency key. The tables alone are the evidence.
 
 use futures_util::future::join_all;
-use locklab_shop::{strategy::Strategy, strategy_key::StrategyKey};
+use locklab_shop::registry::Definition;
 use reqwest::{Method, Response};
 use serde_json::json;
 use sqlx::{AssertSqlSafe, Executor, MySqlConnection, PgConnection};
@@ -35,7 +35,7 @@ enum Shape {
 
 /// One purchase, of products that no other cell has.
 struct Cell {
-    strategy: &'static Strategy,
+    strategy: &'static Definition,
     shape: Shape,
     products: Vec<String>,
 }
@@ -46,9 +46,9 @@ impl Cell {
         server: &Server,
         database: &Database,
         prefix: &str,
-        is_selected: fn(&Strategy) -> bool,
+        is_selected: fn(&Definition) -> bool,
     ) -> Vec<Self> {
-        let rows = StrategyKey::rows().filter(|row| row.store.name() == database.name());
+        let rows = Definition::all().filter(|row| row.store.name() == database.name());
         let mut cells = Vec::new();
         for strategy in rows.filter(|row| is_selected(row)) {
             server.wait_until_available(strategy.name).await;
@@ -215,7 +215,7 @@ async fn judge(server: Server, database: &Database, cells: &[Cell], replies: Vec
 
 /// Resets every connection while its write waits for a row. The database then gets the row, and
 /// cannot send a reply.
-async fn reset_during_the_wait(is_selected: fn(&Strategy) -> bool) {
+async fn reset_during_the_wait(is_selected: fn(&Definition) -> bool) {
     let (redis, databases) = tokio::join!(Redis::start(), Database::both_shared());
     join_all(databases.iter().map(async |database| {
         let proxy = Proxy::start(database.address()).await;
@@ -235,7 +235,7 @@ async fn reset_during_the_wait(is_selected: fn(&Strategy) -> bool) {
 }
 
 /// The strategies whose message carries its own COMMIT.
-fn commits_in_one_message(strategy: &Strategy) -> bool {
+fn commits_in_one_message(strategy: &Definition) -> bool {
     !strategy.has_lock() && !strategy.locks_rows()
 }
 

@@ -6,10 +6,7 @@ use std::pin::pin;
 use futures_util::future::{Either, join, join_all, select};
 use locklab_locks::wait::RetryOptions;
 use locklab_shop::{
-    order::Order,
-    outcome::Outcome,
-    product::Product,
-    strategy::{Strategy, StrategyId},
+    order::Order, outcome::Outcome, product::Product, registry::Definition, strategy::StrategyId,
 };
 use tokio::time::Duration;
 
@@ -47,10 +44,10 @@ async fn a_dropped_purchase_leaves_no_transaction() {
         let mut bench = LockHarness::for_store(store).await;
         bench.replace_sql_client(20, BACKEND_TIMEOUT).await;
         let shop = bench.shop();
-        for row @ &Strategy { name: strategy, .. } in
+        for row @ &Definition { name: strategy, .. } in
             native_sql_strategies().filter(|row| row.store == store)
         {
-            let id = row.key().stand_in();
+            let id = row.id;
             let dropped = bench.at_every_await(async |product, polls| {
                 shop.reset(&product, 2, Some(id)).await.unwrap();
                 drop_after(polls, shop.purchase(&order(&bench, id, &product))).await
@@ -87,8 +84,8 @@ async fn a_dropped_wait_for_a_row_leaves_no_transaction() {
         let short_timeout_shop = bench.shop();
         for row in native_sql_strategies().filter(|row| row.store == store) {
             let dropped = bench.at_every_await(async |product, polls| {
-                shop.reset(&product, 1, Some(row.key().stand_in())).await.unwrap();
-                let mut purchase = order(&bench, row.key().stand_in(), &product);
+                shop.reset(&product, 1, Some(row.id)).await.unwrap();
+                let mut purchase = order(&bench, row.id, &product);
                 purchase.patience.wait = Duration::from_millis(200);
                 let purchase = drop_after(polls, short_timeout_shop.purchase(&purchase));
                 bench.with_locked_rows(purchase).await
@@ -110,8 +107,8 @@ async fn a_dropped_wait_for_a_row_leaves_no_transaction() {
 /// A connection that is checked out for a cancelled waiter goes to the next one.
 #[tokio::test]
 async fn dropped_pool_waiter_passes_its_connection_on() {
-    for row @ &Strategy { name: strategy, store, .. } in row_lock_strategies() {
-        let id = row.key().stand_in();
+    for row @ &Definition { name: strategy, store, .. } in row_lock_strategies() {
+        let id = row.id;
         let mut bench = LockHarness::for_store(store).await;
         bench.replace_sql_client(1, BACKEND_TIMEOUT).await;
         let shop = bench.shop();

@@ -6,7 +6,6 @@ use locklab_locks::clients::redis::RedisMode;
 use locklab_shop::{
     history::recorder,
     metrics::exporter::Exporter,
-    order::ExtendedOrder,
     product::Product,
     stock::{sql::SqlStock, stores::Stocks},
     strategy::server::Store,
@@ -100,7 +99,7 @@ async fn oversized_record_batch_is_split() {
     let (recorder, tasks) = recorder::channel(true, harness.exporter.registry());
     let order = harness.order(&product);
     for _ in 0..RECORDS {
-        drop(recorder.start(&ExtendedOrder::borrowed(harness.strategy, &order)));
+        drop(recorder.start(&order));
     }
     let backends = Arc::new(harness.clients);
     let tasks = tasks.into_iter().map(|it| it.run(Arc::clone(&stocks), Arc::clone(&backends)));

@@ -5,8 +5,9 @@ use locklab_locks::{clients::metrics::Op, error::BackendError, step::Step};
 use locklab_shop::{
     metrics::exporter::Exporter,
     product::Product,
+    registry::Definition,
     stock::sql::{ReadMode, Transaction},
-    strategy::{Strategy, server::Store},
+    strategy::server::Store,
 };
 use sqlx::{Connection, Executor};
 use tokio::time::{self, Duration, Instant};
@@ -21,7 +22,7 @@ use crate::support::{
 };
 
 /// The strategies that lock nothing at the read, and compare versions at the write.
-fn optimistic_strategies() -> impl Iterator<Item = &'static Strategy> {
+fn optimistic_strategies() -> impl Iterator<Item = &'static Definition> {
     native_sql_strategies().filter(|row| row.steps.contains(&Step::Read) && !row.locks_rows())
 }
 
@@ -31,7 +32,7 @@ fn optimistic_strategies() -> impl Iterator<Item = &'static Strategy> {
 async fn conflicts_are_reported_and_retried() {
     let backends = Backends::with_databases().await;
     let server = backends.server(&[]);
-    for Strategy { name: lock, .. } in optimistic_strategies() {
+    for Definition { name: lock, .. } in optimistic_strategies() {
         let query = format!("product=p&lock={lock}&wait=60s&{}", hold_at("before-write"));
         server.reset_for(lock, "p", 5).await;
         let replies =
@@ -57,7 +58,7 @@ async fn aba_change_is_a_conflict() {
     let server = backends.server(&[]);
     let change_and_revert = "UPDATE locklab_products SET stock = stock - 1, version = version + 1; \
                              UPDATE locklab_products SET stock = stock + 1, version = version + 1";
-    for &Strategy { name: lock, store, .. } in optimistic_strategies() {
+    for &Definition { name: lock, store, .. } in optimistic_strategies() {
         let path = format!("/purchase?product=p&lock={lock}");
         server.reset_for(lock, "p", 5).await;
         let purchase = server.hold(&path, "before-write").await;
@@ -81,7 +82,7 @@ async fn aba_change_is_a_conflict() {
 #[cfg(feature = "slow-tests")]
 async fn work_does_not_count_against_the_wait_timeout() {
     let backends = Backends::with_databases().await;
-    join_all(optimistic_strategies().map(async |&Strategy { name: lock, store, .. }| {
+    join_all(optimistic_strategies().map(async |&Definition { name: lock, store, .. }| {
         let server = backends.server(&["--postgres-pool-size", "1", "--mysql-pool-size", "1"]);
         for product in ["p", "q"] {
             server.reset_for(lock, product, 1).await;

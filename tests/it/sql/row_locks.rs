@@ -6,7 +6,8 @@ use locklab_shop::{
     order::Order,
     outcome::Outcome,
     product::Product,
-    strategy::{Family, Strategy, StrategyId, server::Store},
+    registry::Definition,
+    strategy::{Family, StrategyId, server::Store},
 };
 use serde_json::{Value, json};
 use sqlx::{Executor, MySqlConnection, PgConnection};
@@ -27,7 +28,7 @@ use crate::support::{
 const POOLS: [&str; 4] = ["--postgres-pool-size", "30", "--mysql-pool-size", "30"];
 
 /// The code with which its database says that a row was waited for long enough.
-fn timed_out(row: &Strategy) -> &'static str {
+fn timed_out(row: &Definition) -> &'static str {
     if row.store == Store::MySql { "1205" } else { "55P03" }
 }
 
@@ -40,7 +41,7 @@ fn error(reply: &Reply) -> &str {
 async fn skipping_the_row_lock_oversells() {
     let backends = Backends::with_databases().await;
     let server = backends.server(&POOLS);
-    for Strategy { name: lock, .. } in row_lock_strategies() {
+    for Definition { name: lock, .. } in row_lock_strategies() {
         server.reset_for(lock, "p", 1).await;
         let query = format!("product=p&lock={lock}&wait=60s");
         let first = server.hold(&format!("/purchase?{query}"), "work").await;
@@ -83,7 +84,7 @@ async fn externally_locked_row_is_busy() {
     for row in native_sql_strategies().filter(|row| row.locks_rows()) {
         let buy = format!("/purchase?product=p&lock={}&wait=100ms&ttl=60s", row.name);
         let reply = server.post(&buy).await.with_status(200).assert_outcome("busy");
-        assert_eq!(reply.json["lock_acquired"], row.family == Family::Lock, "{}", reply.text);
+        assert_eq!(reply.json["lock_acquired"], row.family() == Family::Lock, "{}", reply.text);
     }
     for lock in row_lock_strategies().map(|row| row.name) {
         let path = format!("/purchase?product=p&lock={lock}&wait=60s");
@@ -107,7 +108,7 @@ async fn a_wait_for_a_locked_row_times_out_in_the_database() {
     for store in SQL_STORES {
         let mut harness = LockHarness::for_store(store).await;
         let shop = harness.shop();
-        shop.reset(&product, 9, Some(harness.strategy.stand_in())).await.unwrap();
+        shop.reset(&product, 9, Some(harness.strategy)).await.unwrap();
         let rows = || native_sql_strategies().filter(|row| row.store == store);
         // The client's timeouts cannot expire, so only the database ends a wait.
         let clock = FrozenClock::new();
@@ -118,13 +119,12 @@ async fn a_wait_for_a_locked_row_times_out_in_the_database() {
             for row in rows() {
                 let policies = [RetryPolicy::None, RetryPolicy::Jitter];
                 for &policy in &policies[..if row.locks_rows() { 2 } else { 1 }] {
-                    let mut order =
-                        Order { strategy: row.key().stand_in(), ..harness.order(&product) };
+                    let mut order = Order { strategy: row.id, ..harness.order(&product) };
                     order.patience.wait = wait;
                     order.patience.policy = policy;
                     let receipt = short_timeout_shop.purchase(&order).await;
                     assert_eq!(receipt.outcome, Outcome::Busy, "{}: {receipt:?}", row.name);
-                    assert_eq!(receipt.lock_acquired, row.family == Family::Lock, "{}", row.name);
+                    assert_eq!(receipt.lock_acquired, row.family() == Family::Lock, "{}", row.name);
                     let failure = format!("{:?}", receipt.failure);
                     assert!(failure.contains(timed_out(row)), "{}: {failure}", row.name);
                 }
@@ -133,9 +133,8 @@ async fn a_wait_for_a_locked_row_times_out_in_the_database() {
         harness.with_locked_rows(purchases).await;
         drop(clock);
         for (row, sold) in rows().zip(1..) {
-            let receipt = shop
-                .purchase(&Order { strategy: row.key().stand_in(), ..harness.order(&product) })
-                .await;
+            let receipt =
+                shop.purchase(&Order { strategy: row.id, ..harness.order(&product) }).await;
             assert_eq!(receipt.outcome, Outcome::Sold, "{}: {receipt:?}", row.name);
             assert_eq!(shop.tally(&product, store).await.unwrap().unwrap().sold, sold);
         }
@@ -148,7 +147,7 @@ async fn a_wait_for_a_locked_row_times_out_in_the_database() {
 async fn pause_does_not_count_as_row_wait() {
     let backends = Backends::with_databases().await;
     let server = backends.server(&[]);
-    let all = native_sql_strategies().chain([StrategyId::Optimistic.row()]);
+    let all = native_sql_strategies().chain([StrategyId::Optimistic.definition()]);
     join_all(all.filter(|row| row.steps.contains(&Step::Read)).map(async |row| {
         // Each has a product of its own, so no row is contended.
         let lock = row.name;
@@ -174,7 +173,7 @@ async fn row_wait_timeout_under_contention_is_busy() {
     let backends = Backends::with_databases().await;
     let server = backends.server(&[]);
     server.reset("p", 20).await;
-    for Strategy { name: lock, .. } in row_lock_strategies() {
+    for Definition { name: lock, .. } in row_lock_strategies() {
         let query = format!("product=p&lock={lock}&delay=200ms&wait=500ms");
         let holder = server.hold(&format!("/purchase?product=p&lock={lock}"), "work").await;
         assert_eq!(count(&server.race(8, &query).await, "busy"), 8, "{lock}");
@@ -245,7 +244,7 @@ async fn row_holder(backends: &Backends, store: Store) -> i64 {
 async fn a_connection_killed_before_its_commit_sells_nothing() {
     let backends = Backends::with_databases().await;
     let server = backends.server(&[]);
-    for &Strategy { name: lock, store, .. } in
+    for &Definition { name: lock, store, .. } in
         native_sql_strategies().filter(|row| row.locks_rows())
     {
         server.reset_for(lock, "p", 1).await;

@@ -7,7 +7,7 @@ mod silent_client;
 
 use futures_util::future::join_all;
 use locklab_locks::lock::{mysql_lock::MySqlNamedLock, sql_session::SessionLockSql};
-use locklab_shop::strategy_key::StrategyKey;
+use locklab_shop::registry::Definition;
 use nix::sys::signal::Signal;
 use reqwest::StatusCode;
 use serde_json::Value;
@@ -65,7 +65,7 @@ async fn a_connection_killed_during_the_write_oversells() {
         assert_eq!(second.outcome(), "sold", "{}", second.text);
         assert_eq!(first.outcome(), "sold", "{} was not caught overselling", admin.lock);
         assert_eq!(verdict(&server.audit("p").await), (2, 1, false), "{}", admin.lock);
-        let row = StrategyKey::rows().find(|row| row.name == admin.lock).unwrap();
+        let row = Definition::all().find(|row| row.name == admin.lock).unwrap();
         assert_eq!(
             row.fails,
             "If the connection that holds the lock drops during the write, a second request gets \

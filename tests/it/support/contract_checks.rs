@@ -5,7 +5,10 @@
 
 use futures_util::future::join_all;
 use locklab_locks::step::Step;
-use locklab_shop::strategy::{Expected, Family, Strategy, StrategyId, server::Backend};
+use locklab_shop::{
+    registry::Definition,
+    strategy::{Expected, Family, StrategyId, server::Backend},
+};
 use tokio::time::{self, Duration};
 
 use crate::support::{
@@ -32,7 +35,7 @@ pub async fn verdict(server: &Server, product: &str) -> (i64, i64, i64, bool) {
 /// Puts a product on sale that only this check uses. Returns its name, and the query that buys it.
 async fn reset_product(
     server: &Server,
-    row: &Strategy,
+    row: &Definition,
     check: &str,
     stock: u64,
 ) -> (String, String) {
@@ -44,7 +47,7 @@ async fn reset_product(
 
 /// The parameters of a race. Simultaneous attempts on a quorum lock can split the votes, so those
 /// need retries.
-fn race_parameters(row: &Strategy) -> &'static str {
+fn race_parameters(row: &Definition) -> &'static str {
     match row.backend {
         Backend::Redlock => "ttl=60s&wait=60s&retry=jitter&base=20ms&cap=100ms&max_retries=1000",
         _ => "ttl=60s&wait=60s&retry=none",
@@ -52,7 +55,7 @@ fn race_parameters(row: &Strategy) -> &'static str {
 }
 
 /// Races buyers at each server for one unit, of which exactly one must be sold.
-async fn race_for_one_unit(servers: &[&Server], row: &Strategy) {
+async fn race_for_one_unit(servers: &[&Server], row: &Definition) {
     let (product, query) = reset_product(servers[0], row, "race", 1).await;
     let query = format!("{query}&delay=20ms&{}", race_parameters(row));
     let races = servers.iter().map(|server| server.race(BUYERS / servers.len(), &query));
@@ -65,7 +68,7 @@ async fn race_for_one_unit(servers: &[&Server], row: &Strategy) {
 }
 
 /// Holds two buyers after both have read the last unit. Both must then sell it.
-async fn oversell_one_unit(servers: [&Server; 2], row: &Strategy) {
+async fn oversell_one_unit(servers: [&Server; 2], row: &Definition) {
     let (product, query) = reset_product(servers[0], row, "oversell", 1).await;
     let path = format!("/purchase?{query}&ttl=60s");
     let first = servers[0].hold(&path, "before-write").await;
@@ -82,15 +85,15 @@ async fn oversell_one_unit(servers: [&Server; 2], row: &Strategy) {
 
 /// Holds one buyer just before its sale, while another one tries to buy the last unit. Exactly one
 /// of them must get it.
-async fn interleave_two_buyers(servers: [&Server; 2], row: &Strategy) {
+async fn interleave_two_buyers(servers: [&Server; 2], row: &Definition) {
     let (product, query) = reset_product(servers[0], row, "held", 1).await;
-    let has_lease = row.family == Family::Lock || row.key() == StrategyId::Queue;
+    let has_lease = row.family() == Family::Lock || row.id == StrategyId::Queue;
     // Without a lease, even a TTL that has passed must change nothing.
     let path = format!("/purchase?{query}&ttl={}", if has_lease { "60s" } else { "1ms" });
     let step = if row.steps.contains(&Step::Take) { "take" } else { "before-write" };
     let first = servers[0].hold(&format!("{path}&wait=60s"), step).await;
     let is_excluded = has_lease || row.locks_rows();
-    let wait = if is_excluded && row.family == Family::LockFree { "100ms" } else { "60s" };
+    let wait = if is_excluded && row.family() == Family::LockFree { "100ms" } else { "60s" };
     let second = servers[1].post(&format!("{path}&wait={wait}&retry=none")).await;
     second.assert_outcome(if is_excluded { "busy" } else { "sold" });
     let first = first.resume().await;
@@ -99,7 +102,7 @@ async fn interleave_two_buyers(servers: [&Server; 2], row: &Strategy) {
 }
 
 /// One unit at one server: a strategy that is expected to oversell does, and all others sell one.
-pub async fn sell_one_unit(server: &Server, rows: &[&Strategy]) {
+pub async fn sell_one_unit(server: &Server, rows: &[&Definition]) {
     for row in rows {
         if row.expected == Expected::Oversells {
             oversell_one_unit([server; 2], row).await;
@@ -111,7 +114,7 @@ pub async fn sell_one_unit(server: &Server, rows: &[&Strategy]) {
 }
 
 /// The same at two servers, where a lock in process memory oversells too.
-pub async fn sell_one_unit_at_both(servers: &[Server; 2], rows: &[&Strategy]) {
+pub async fn sell_one_unit_at_both(servers: &[Server; 2], rows: &[&Definition]) {
     for row in rows {
         if matches!(row.expected, Expected::Oversells | Expected::ExactOnOneServer) {
             oversell_one_unit(servers.each_ref(), row).await;
@@ -123,7 +126,7 @@ pub async fn sell_one_unit_at_both(servers: &[Server; 2], rows: &[&Strategy]) {
 }
 
 /// Buyers of two units each race for seven. Three pairs are sold, and one unit is left.
-pub async fn conserve_units(server: &Server, rows: &[&Strategy]) {
+pub async fn conserve_units(server: &Server, rows: &[&Definition]) {
     for row in rows.iter().filter(|it| it.expected != Expected::Oversells) {
         let (product, query) = reset_product(server, row, "pairs", 7).await;
         let query = format!("{query}&quantity=2&{}", race_parameters(row));
@@ -138,7 +141,11 @@ pub async fn conserve_units(server: &Server, rows: &[&Strategy]) {
 }
 
 /// Checks the strategies against lease expiry, with the stock at this Redis.
-pub async fn assert_survive_lease_expiry(backends: &Backends, redis_url: &str, rows: &[&Strategy]) {
+pub async fn assert_survive_lease_expiry(
+    backends: &Backends,
+    redis_url: &str,
+    rows: &[&Definition],
+) {
     let mut servers = [backends.server_at(redis_url, &[]), backends.server_at(redis_url, &[])];
     for server in &mut servers {
         // The URL that a server prints has no login.
@@ -160,7 +167,7 @@ pub async fn assert_survive_lease_expiry(backends: &Backends, redis_url: &str, r
 }
 
 /// A holder keeps its lock for longer than the TTL, although Redis loses its scripts meanwhile.
-pub async fn renew_during_long_work(backends: &Backends, servers: &[Server; 2], row: &Strategy) {
+pub async fn renew_during_long_work(backends: &Backends, servers: &[Server; 2], row: &Definition) {
     let (product, query) = reset_product(&servers[0], row, "renewed", 1).await;
     let path = format!("/purchase?{query}&ttl={RENEWED_TTL:?}");
     let holder = servers[0].hold(&path, "before-write").await;
@@ -175,7 +182,11 @@ pub async fn renew_during_long_work(backends: &Backends, servers: &[Server; 2], 
 
 /// A holder loses its lease after its read, and a buyer at the other server acquires the lock. The
 /// strategy's guarantee decides what becomes of the stale holder's write.
-pub async fn assert_lease_loss_outcome(backends: &Backends, servers: &[Server; 2], row: &Strategy) {
+pub async fn assert_lease_loss_outcome(
+    backends: &Backends,
+    servers: &[Server; 2],
+    row: &Definition,
+) {
     let [stale, other] = servers;
     let (product, query) = reset_product(stale, row, "expired", 1).await;
     let path = format!("/purchase?{query}&ttl=60s&wait=60s&retry=notify");
@@ -211,7 +222,7 @@ pub async fn assert_lease_loss_outcome(backends: &Backends, servers: &[Server; 2
 }
 
 /// Ends the lease on a product at its lock service, without notifying the holder.
-async fn expire_lease(backends: &Backends, redis_url: &str, row: &Strategy, product: &str) {
+async fn expire_lease(backends: &Backends, redis_url: &str, row: &Definition, product: &str) {
     match row.backend {
         Backend::Redis => delete_lock_key(redis_url, product).await,
         Backend::Redlock => {

@@ -7,11 +7,11 @@ use locklab_cli::Cli;
 use locklab_locks::{fault::Faults, token::OwnerToken, wait::RetryOptions};
 use locklab_server::lab::HttpLab;
 use locklab_shop::{
-    order::{ExtendedOrder, Order, receipt::Receipt},
+    order::{Order, receipt::Receipt},
     outcome::Outcome,
     product::Product,
-    strategy::{Strategy, server::Store},
-    strategy_key::StrategyKey,
+    registry::Definition,
+    strategy::{StrategyId, server::Store},
 };
 use tokio::{task::JoinHandle, time::Duration};
 use tokio_util::sync::CancellationToken;
@@ -36,60 +36,49 @@ pub async fn open(backends: &Backends) -> HttpLab {
     let config = Cli::parse_from(arguments).config;
     let lab = HttpLab::open(&config, CancellationToken::new()).await.unwrap();
     let is_ready =
-        async || StrategyKey::rows().all(|row| lab.backends().unavailable_reason(row).is_none());
+        async || Definition::all().all(|row| lab.backends().unavailable_reason(row.id).is_none());
     until("every strategy is available", is_ready).await;
     lab
 }
 
-pub fn strategies_for_store(store: Store) -> impl Iterator<Item = &'static Strategy> {
-    StrategyKey::rows().filter(move |row| row.store == store)
+pub fn strategies_for_store(store: Store) -> impl Iterator<Item = &'static Definition> {
+    Definition::all().filter(move |row| row.store == store)
 }
 
 /// A new product in the store of `strategy`. MySQL's locks are global, so its name is unique.
-pub async fn product(lab: &HttpLab, strategy: impl Into<StrategyKey>, stock: u64) -> Product {
+pub async fn product(lab: &HttpLab, strategy: StrategyId, stock: u64) -> Product {
     let product: Product = OwnerToken::random().as_str().parse().unwrap();
-    let store = lab.shop().stock(strategy.into().row().store).unwrap();
+    let store = lab.shop().stock(strategy.definition().store).unwrap();
     store.reset(&product, stock).await.unwrap();
     product
 }
 
 /// An order with the default retry policy, and a TTL and a wait that outlast the test.
-pub fn order(strategy: impl Into<StrategyKey>, product: &Product) -> Order {
-    let order = Order::of(strategy.into().stand_in(), product.clone());
+pub fn order(strategy: StrategyId, product: &Product) -> Order {
+    let order = Order::of(strategy, product.clone());
     let long = Duration::from_secs(50);
     let retry = RetryOptions { wait: long, ..order.patience.clone() };
     Order { ttl: long, delay: Duration::ZERO, patience: retry, ..order }
 }
 
-pub async fn sell(
-    lab: &HttpLab,
-    strategy: impl Into<StrategyKey>,
-    product: &Product,
-    context: &str,
-) {
-    let strategy = strategy.into();
-    let (receipt, _) =
-        lab.shop().execute(&ExtendedOrder::borrowed(strategy, &order(strategy, product))).await;
+pub async fn sell(lab: &HttpLab, strategy: StrategyId, product: &Product, context: &str) {
+    let receipt = lab.shop().purchase(&order(strategy, product)).await;
     assert_eq!(receipt.outcome, Outcome::Sold, "{strategy:?} {context}: {receipt:?}");
 }
 
 /// A purchase that is paused by one of its faults, until `end_pauses`.
 pub async fn paused(
     lab: &HttpLab,
-    strategy: impl Into<StrategyKey>,
+    strategy: StrategyId,
     product: &Product,
     faults: &[&str],
 ) -> JoinHandle<Receipt> {
-    let strategy = strategy.into();
     let shop = Arc::clone(lab.shop());
     let pauses = lab.faults().pauses();
     let faults = faults.iter().map(|fault| fault.parse().unwrap()).collect();
     let faults = Faults::new(faults, Arc::clone(lab.faults()));
     let order = Order { faults, ..order(strategy, product) };
-    let purchase =
-        tokio::spawn(
-            async move { shop.execute(&ExtendedOrder::borrowed(strategy, &order)).await.0 },
-        );
+    let purchase = tokio::spawn(async move { shop.purchase(&order).await });
     until("the purchase is paused", async || pauses.has_changed().unwrap()).await;
     purchase
 }

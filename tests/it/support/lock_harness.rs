@@ -27,12 +27,12 @@ use locklab_shop::{
     metrics::exporter::Exporter,
     order::Order,
     product::Product,
+    registry::Definition,
     shop::{Shop, factory::StrategyImpl},
     strategy::{
-        Expected, Family, Strategy,
+        Expected, Family, StrategyId,
         server::{Backend, Store},
     },
-    strategy_key::StrategyKey,
 };
 use tokio::{task::JoinHandle, time::Duration};
 use tokio_util::sync::CancellationToken;
@@ -86,7 +86,7 @@ pub fn lock_manager(
     clients: &Clients,
     exporter: &Exporter,
     releases: &ReleaseQueue,
-    strategy: StrategyKey,
+    strategy: StrategyId,
 ) -> Arc<LockManager> {
     match with_dependencies(clients, exporter, releases, |parts| parts.build(strategy)) {
         StrategyImpl::Lock(manager) => manager,
@@ -101,7 +101,7 @@ pub struct LockHarness {
     pub exporter: Exporter,
     pub manager: Arc<LockManager>,
     pub lock: Arc<dyn Lock>,
-    pub strategy: StrategyKey,
+    pub strategy: StrategyId,
     pub releases: ReleaseQueue,
     pub task: JoinHandle<()>,
     pub closing: CancellationToken,
@@ -116,8 +116,8 @@ impl LockHarness {
 
     /// A harness that reaches this Redis through `url`.
     pub async fn with_url(redis: Redis, url: String, name: &str, mode: RedisMode) -> Self {
-        let strategy: StrategyKey = name.parse().unwrap();
-        let row = strategy.row();
+        let strategy: StrategyId = name.parse().unwrap();
+        let row = strategy.definition();
         let mut backends = match row.backend {
             Backend::Redlock => Backends { nodes: voters().await, ..Backends::redis_only(redis) },
             Backend::Etcd => Backends { etcd: Etcd::pooled().await, ..Backends::redis_only(redis) },
@@ -138,7 +138,7 @@ impl LockHarness {
     pub async fn on(
         backends: Backends,
         url: String,
-        strategy: StrategyKey,
+        strategy: StrategyId,
         mode: RedisMode,
     ) -> Self {
         let timeout = BACKEND_TIMEOUT;
@@ -191,11 +191,11 @@ impl LockHarness {
 
     /// Whether the lock is `naive`, which has no owner token and so may leak.
     pub fn may_leak(&self) -> bool {
-        self.strategy.row().expected == Expected::OversellsOrSticks
+        self.strategy.definition().expected == Expected::OversellsOrSticks
     }
 
     pub fn order(&self, product: &Product) -> Order {
-        let order = Order::of(self.strategy.stand_in(), product.clone());
+        let order = Order::of(self.strategy, product.clone());
         Order { delay: Duration::ZERO, ttl: TTL, ..order }
     }
 
@@ -213,7 +213,7 @@ impl LockHarness {
 
     /// How many claims were left to the release task for this reason.
     pub fn orphans(&self, cause: &str) -> usize {
-        let name = self.strategy.row().name;
+        let name = self.strategy.name();
         let series = format!("locklab_lock_orphans_total{{lock=\"{name}\",cause=\"{cause}\"}} ");
         let metrics = self.exporter.render();
         metrics.lines().find_map(|line| line.strip_prefix(&series)).unwrap().parse().unwrap()
@@ -234,7 +234,7 @@ impl LockHarness {
                 return products;
             }
         }
-        panic!("{} is not done after {POLLS_MAX} polls", self.strategy.row().name);
+        panic!("{} is not done after {POLLS_MAX} polls", self.strategy.name());
     }
 
     /// Closes the queue and waits until every claim has been dealt with.
@@ -248,7 +248,7 @@ impl LockHarness {
         self.flush().await;
         // A database frees the locks of a closed session a moment later. They never expire.
         let is_session_lock =
-            matches!(self.strategy.row().backend, Backend::Postgres | Backend::MySql);
+            matches!(self.strategy.definition().backend, Backend::Postgres | Backend::MySql);
         let mut locked = 0;
         for product in products {
             if is_session_lock {
@@ -268,8 +268,8 @@ impl LockHarness {
 /// which does not affect the others.
 pub async fn all_harnesses() -> Vec<LockHarness> {
     let is_lock =
-        |row: &&Strategy| row.family == Family::Lock && row.expected != Expected::Oversells;
-    let harnesses = StrategyKey::rows().filter(is_lock).flat_map(|row| {
+        |row: &&Definition| row.family() == Family::Lock && row.expected != Expected::Oversells;
+    let harnesses = Definition::all().filter(is_lock).flat_map(|row| {
         let modes = if row.backend == Backend::Redis { &MODES[..] } else { &MODES[..1] };
         modes.iter().map(move |mode| LockHarness::new(row.name, *mode))
     });
@@ -278,7 +278,7 @@ pub async fn all_harnesses() -> Vec<LockHarness> {
 
 /// Asserts the lock's cancel safety. `naive` is the negative control.
 pub fn assert_cancel_safe(harness: &LockHarness, leaked: usize) {
-    let name = harness.strategy.row().name;
+    let name = harness.strategy.name();
     if harness.may_leak() {
         assert!(leaked > 0, "{name} was not caught leaking");
     } else {

@@ -1,6 +1,6 @@
 //! Redis users with restricted ACLs.
 
-use locklab_shop::strategy::{Strategy, server::Backend};
+use locklab_shop::{registry::Definition, strategy::server::Backend};
 use reqwest::StatusCode;
 use serde_json::json;
 
@@ -28,7 +28,7 @@ pub async fn create_restricted_user(redis: &Redis) -> String {
 }
 
 /// Exercises a strategy, so that each of its commands is sent.
-pub async fn exercise_strategy(server: &Server, strategy: &Strategy) {
+pub async fn exercise_strategy(server: &Server, strategy: &Definition) {
     let name = strategy.name;
     server.reset(name, 1_000).await;
     // In a cluster, both can be in one cart.
@@ -59,7 +59,7 @@ pub async fn exercise_strategy(server: &Server, strategy: &Strategy) {
         assert_ok(&reply);
         assert_eq!(reply.header("idempotency-replayed"), replayed, "{name}");
     }
-    if strategy.sells_carts {
+    if strategy.sells_carts() {
         let items = [name, &second].map(|product| json!({"product_id": product, "quantity": 1}));
         let cart = format!("/purchase?lock={name}&ttl=60s&retry=notify&wait=60s");
         assert_ok(&server.post_json(&cart, &json!({ "items": items })).await);

@@ -1,6 +1,6 @@
 //! A Redis Cluster, and direct access to its nodes.
 
-use locklab_shop::strategy::{Expected, Strategy};
+use locklab_shop::{registry::Definition, strategy::Expected};
 use nix::{
     sys::signal::{self, Signal},
     unistd::Pid,
@@ -122,7 +122,7 @@ impl Nodes {
 }
 
 /// The strategies that need nothing but Redis, and never oversell on one server.
-pub fn correct_redis_strategies() -> impl Iterator<Item = &'static Strategy> {
+pub fn correct_redis_strategies() -> impl Iterator<Item = &'static Definition> {
     redis_strategies().filter(|it| it.expected != Expected::Oversells)
 }
 

@@ -6,11 +6,8 @@ use futures_util::future::join_all;
 use locklab_embedded::{Embedded, EmbeddedError, fake_clock::Clock, redis::RedisSpec};
 use locklab_locks::clients::redlock::VOTER_KEY;
 use locklab_shop::{
-    strategy::{
-        Strategy,
-        server::{Backend, Store},
-    },
-    strategy_key::StrategyKey,
+    registry::Definition,
+    strategy::server::{Backend, Store},
 };
 use nix::sys::signal::Signal;
 use redis::{AsyncConnectionConfig, RedisResult, aio::MultiplexedConnection};
@@ -188,8 +185,8 @@ pub fn acl_denials(log: Vec<redis::Value>) -> Vec<redis::Value> {
 }
 
 /// The strategies that need nothing but Redis.
-pub fn redis_strategies() -> impl Iterator<Item = &'static Strategy> {
-    StrategyKey::rows().filter(|it| (it.store, it.backend) == (Store::Redis, Backend::Redis))
+pub fn redis_strategies() -> impl Iterator<Item = &'static Definition> {
+    Definition::all().filter(|it| (it.store, it.backend) == (Store::Redis, Backend::Redis))
 }
 
 /// The nodes of Redlock, all of which vote.

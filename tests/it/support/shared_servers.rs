@@ -4,10 +4,7 @@
 
 use std::process::Command;
 
-use locklab_shop::{
-    strategy::{Strategy, server::Backend, table::STRATEGIES},
-    strategy_key::StrategyKey,
-};
+use locklab_shop::{registry::Definition, strategy::server::Backend};
 
 use crate::support::{
     backends::Backends,
@@ -20,12 +17,12 @@ use crate::support::{
 /// The backends for the strategies in a command line. `None` if they need only Redis, which starts
 /// quickly.
 pub async fn servers(words: &[&str]) -> Option<Backends> {
-    let is_named = |row: &&Strategy| {
+    let is_named = |row: &&Definition| {
         words.iter().any(|word| word.split(['=', ',']).any(|name| name == row.name))
     };
-    let mut rows: Vec<&Strategy> = StrategyKey::rows().filter(is_named).collect();
+    let mut rows: Vec<&Definition> = Definition::all().filter(is_named).collect();
     if rows.is_empty() && words.contains(&"--all") {
-        rows.extend(STRATEGIES);
+        rows.extend(Definition::standard());
     }
     let needs = |backend: Backend| {
         rows.iter().any(|row| row.backend == backend || Backend::from(row.store) == backend)

@@ -69,7 +69,8 @@ impl SimulatedShops {
 
     pub async fn with_restart_delay(strategy: StrategyId, units: u64, delay: Duration) -> Self {
         RandomSource::seed_thread(0);
-        let servers = if strategy.row().backend == Backend::Redlock { 1 + NODES.len() } else { 1 };
+        let servers =
+            if strategy.definition().backend == Backend::Redlock { 1 + NODES.len() } else { 1 };
         let network = Network::new((0..servers).map(|it| Server::new(it, 0, 0)).collect(), 0);
         tokio::spawn(network.clone().run());
         let exporter = Exporter::default();
@@ -188,7 +189,7 @@ impl SimulatedShops {
 
     /// The count of a lock operation, such as `renewals`, with this outcome.
     pub fn total(&self, operation: &str, outcome: &str) -> f64 {
-        let lock = self.strategy.row().name;
+        let lock = self.strategy.name();
         self.metric(&format!(
             "locklab_lock_{operation}_total{{lock=\"{lock}\",outcome=\"{outcome}\"}}"
         ))

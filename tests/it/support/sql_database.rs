@@ -3,7 +3,7 @@
 use std::process;
 
 use futures_util::future::join_all;
-use locklab_shop::{backends, metrics::exporter::Exporter, strategy_key::StrategyKey};
+use locklab_shop::{backends, metrics::exporter::Exporter, registry::Definition};
 use nix::sys::signal::Signal;
 use procfs::process::{Process, Task};
 use reqwest::StatusCode;
@@ -128,7 +128,7 @@ impl Database {
 
     /// The strategies that sell from it.
     pub fn strategies(&self) -> Vec<&'static str> {
-        let sells = StrategyKey::rows().filter(|row| row.store.name() == self.name());
+        let sells = Definition::all().filter(|row| row.store.name() == self.name());
         sells.map(|row| row.name).collect()
     }
 }

@@ -13,9 +13,9 @@ use locklab_locks::{
 use locklab_shop::{
     backends::Database,
     metrics::exporter::Exporter,
+    registry::Definition,
     stock::sql::tables,
-    strategy::{Family, Strategy, server::Store},
-    strategy_key::StrategyKey,
+    strategy::{Family, server::Store},
 };
 use std::sync::{Arc, LazyLock};
 
@@ -41,15 +41,15 @@ static POSTGRES: LazyLock<Embedded> =
 static POOL: ServerPool<Arc<Embedded>> = ServerPool::new();
 
 /// The strategies that sell the rows of a database by its own means, whatever lock is before them.
-pub fn native_sql_strategies() -> impl Iterator<Item = &'static Strategy> {
-    StrategyKey::rows().filter(|row| {
-        row.store != Store::Redis && (row.family == Family::LockFree || row.locks_rows())
+pub fn native_sql_strategies() -> impl Iterator<Item = &'static Definition> {
+    Definition::all().filter(|row| {
+        row.store != Store::Redis && (row.family() == Family::LockFree || row.locks_rows())
     })
 }
 
 /// Those of them that hold no lease, and keep rows locked from the read to the commit.
-pub fn row_lock_strategies() -> impl Iterator<Item = &'static Strategy> {
-    native_sql_strategies().filter(|row| row.family == Family::LockFree && row.locks_rows())
+pub fn row_lock_strategies() -> impl Iterator<Item = &'static Definition> {
+    native_sql_strategies().filter(|row| row.family() == Family::LockFree && row.locks_rows())
 }
 
 /// Starts a server that trusts every user.

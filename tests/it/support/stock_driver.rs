@@ -10,6 +10,7 @@ use locklab_shop::{
         idempotency::{ANSWER_TTL, IdempotencyRecord, IdempotencyState, StoredResult},
         ledger::{Generation, Sale},
     },
+    strategy::StrategyId,
     strategy::server::Store,
 };
 use tokio::time::Duration;
@@ -241,7 +242,14 @@ impl StockDriver {
             Operation::Tally(name) => self.tally(name).await,
             Operation::Raise(name, fencing_token, at) => {
                 let generation = self.at(name, at).await;
-                let raised = stock.raise_bar(&product(name), &generation, fencing_token).await;
+                let raised = stock
+                    .register_fencing_token(
+                        StrategyId::Fenced,
+                        &product(name),
+                        &generation,
+                        fencing_token,
+                    )
+                    .await;
                 raised.map(|raised| raised.to_string())
             }
             Operation::Write(items, at, token) => self.write(items, at, token, None).await,

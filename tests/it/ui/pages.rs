@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use locklab_shop::{strategy::Strategy, strategy_key::StrategyKey};
+use locklab_shop::registry::Definition;
 use reqwest::{Method, StatusCode, header::ACCEPT};
 use serde_json::json;
 
@@ -180,7 +180,7 @@ async fn strategies_page_shows_costs() {
         costs.map(|it| it.split('<').next().unwrap().parse().unwrap()).collect();
     assert!(round_trips.len() == 5 && round_trips.is_sorted(), "{round_trips:?}");
     assert!(!shortlist.contains("/s</dd>"), "throughput differs between data stores");
-    for strategy in StrategyKey::rows() {
+    for strategy in Definition::all() {
         assert!(catalog.contains(&format!(" id=\"{}\"", strategy.name)), "{}", strategy.name);
     }
 }
@@ -191,7 +191,7 @@ async fn manual_lists_the_registered_strategies() {
     let server = Server::start(&[]);
     let request = server.request(Method::GET, "/strategies").header(ACCEPT, "text/html");
     let page = server.exchange(request).await.text;
-    let row = |strategy: &Strategy| {
+    let row = |strategy: &Definition| {
         let name = strategy.name;
         let (_, entry) = page.split_once(&format!(">{name}</code> <small>")).unwrap();
         let (title, rest) = entry.split_once('<').unwrap();
@@ -199,7 +199,7 @@ async fn manual_lists_the_registered_strategies() {
         let guarantee = pill.split(['>', '<']).nth(1).unwrap();
         format!("| `{name}` | {guarantee} | {title} | {} |\n", strategy.store.name())
     };
-    let table: String = StrategyKey::rows().map(row).collect();
+    let table: String = Definition::all().map(row).collect();
     let manual = read("docs/strategies.md");
     let (before, rest) = manual.split_once("|---|\n").unwrap();
     let (_, after) = rest.split_once("\n\n").unwrap();

@@ -2,11 +2,11 @@
 
 use locklab_report::{Part, Report, html};
 use locklab_shop::{
+    registry::Definition,
     strategy::{
-        Strategy, StrategyId,
+        StrategyId,
         server::{Backend, Store},
     },
-    strategy_key::StrategyKey,
 };
 
 use crate::support::{
@@ -25,7 +25,7 @@ struct Sent {
     in_script: Vec<String>,
 }
 
-fn displayed_commands(strategy: &Strategy) -> Vec<DisplayedCommand> {
+fn displayed_commands(strategy: &Definition) -> Vec<DisplayedCommand> {
     let parts = vec![Part::new(format!("{}: a race", strategy.name))];
     let page = html::race_summary(&Report { parts, ..Report::new("oversell") }).into_string();
     let rows = page.split("<dt><code>").skip(1).map(|row| {
@@ -75,10 +75,10 @@ async fn commands_shown_are_those_sent() {
     let backends = Backends::with_redlock().await;
     let server = backends.server(&[]);
     server.wait_for_voters(backends.nodes.len() as u32).await;
-    let uses_redis = |row: &&Strategy| {
+    let uses_redis = |row: &&Definition| {
         row.store == Store::Redis && [Backend::Redis, Backend::Redlock].contains(&row.backend)
     };
-    for strategy in StrategyKey::rows().filter(uses_redis) {
+    for strategy in Definition::all().filter(uses_redis) {
         let name = strategy.name;
         let displayed = displayed_commands(strategy);
         assert!(!displayed.is_empty(), "{name}");
@@ -118,7 +118,7 @@ async fn commands_shown_are_those_sent() {
             _ => assert_eq!(sent.len(), displayed.len(), "{name}: {sent:#?}"),
         }
         // Redlock needs only a majority, so this node may vote after the store was read.
-        let is_ordered = strategy.key() != StrategyId::Redlock;
+        let is_ordered = strategy.id != StrategyId::Redlock;
         let mut next = 0;
         for command in &displayed {
             let found = sent[next..].iter().position(|sent| is_match(command, sent));

@@ -91,7 +91,7 @@ async fn zookeeper_with_tls() {
     let server = Server::start(&tls_flags.concat());
     server.wait_until_available("zookeeper").await;
     // Any TLS server can fail the handshake, and Redis starts much faster than a JVM.
-    let stand_in = RefCell::new(None);
+    let impostor = RefCell::new(None);
     let show = async |signed: &Certificate| {
         let mut target = address.to_string();
         if signed.cert != good.cert {
@@ -103,7 +103,7 @@ async fn zookeeper_with_tls() {
                 ["--tls-key-file", &signed.key],
                 ["--tls-auth-clients", "no"],
             ];
-            stand_in.replace(Some((StandaloneRedis::start(settings.as_flattened()), port)));
+            impostor.replace(Some((StandaloneRedis::start(settings.as_flattened()), port)));
         }
         proxy.set_upstream(&target);
         proxy.disconnect();

@@ -79,7 +79,7 @@ async fn check(
 /// Makes a pass inconclusive. A mistake stays one.
 fn add_doubt(report: &mut Report, reason: &str) {
     let checks = &mut report.parts[0];
-    if checks.checks.iter().all(|check| check.met == CheckResult::Yes) {
+    if checks.checks.iter().all(|check| check.result == CheckResult::Passed) {
         report.answer = Some("Inconclusive. Isolation kept the worker from a service.".to_owned());
     }
     checks.unknown("the worker can be checked", reason);

@@ -113,8 +113,8 @@ impl Worker {
         condition: impl Fn(&History) -> bool,
     ) -> Fallible<bool> {
         let mut changes = self.history.subscribe();
-        let met = changes.wait_for(|it| it.violation.is_some() || condition(it));
-        let is_met = time::timeout(limit, met).await.is_ok();
+        let result = changes.wait_for(|it| it.violation.is_some() || condition(it));
+        let is_met = time::timeout(limit, result).await.is_ok();
         self.get(|it| it.violation.clone()).map_or(Ok(is_met), inconclusive)
     }
 

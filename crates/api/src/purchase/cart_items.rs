@@ -8,18 +8,13 @@ use crate::{
     },
     response::problem::Problem,
 };
-use locklab_shop::{
-    backends::Backends, product::Item, stock::QUANTITY_MAX, strategy_key::StrategyKey,
-};
+use locklab_shop::{backends::Backends, product::Item, stock::QUANTITY_MAX, strategy::StrategyId};
 
 /// The items of an order, and whether they were given as a cart.
 ///
 /// # Errors
 /// The items are not valid, or there are several and the strategy sells one product at a time.
-pub fn take_items(
-    fields: &mut Fields,
-    strategy: StrategyKey,
-) -> Result<(Vec<Item>, bool), Problem> {
+pub fn take_items(fields: &mut Fields, strategy: StrategyId) -> Result<(Vec<Item>, bool), Problem> {
     if !fields.has(&ITEMS) {
         let product = fields.take_or_default(&PRODUCT)?;
         let quantity = fields.take_or_default(&QUANTITY)?.0;
@@ -57,8 +52,8 @@ pub fn take_items(
         let detail = format!("the cart has {quantity} units of product {product}. Order {valid}");
         return reject(&detail, &valid);
     }
-    let row = strategy.row();
-    if items.len() > 1 && !row.sells_carts {
+    let row = strategy.definition();
+    if items.len() > 1 && !row.sells_carts() {
         let detail = format!(
             "lock={} cannot sell several products in one purchase. Send one item, or use another \
              strategy, such as lock=safe",
@@ -78,10 +73,10 @@ pub fn take_items(
 /// The store is a Redis Cluster that has the items in different slots.
 pub fn check_cart(
     items: &[Item],
-    strategy: StrategyKey,
+    strategy: StrategyId,
     backends: &Backends,
 ) -> Result<(), Problem> {
-    if backends.can_join(strategy.row(), items) {
+    if backends.can_join(strategy, items) {
         return Ok(());
     }
     let valid =

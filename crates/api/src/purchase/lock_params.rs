@@ -11,21 +11,14 @@ use crate::{
     response::problem::{Problem, Valid},
     state::ApiState,
 };
-use locklab_locks::{
-    mistake::Mistake,
-    wait::{RetryOptions, RetryPolicy},
-};
-use locklab_shop::strategy_key::StrategyKey;
+use locklab_locks::wait::{RetryOptions, RetryPolicy};
+use locklab_shop::{mistake::Mistake, registry::Definition, strategy::StrategyId};
 
 /// The ttl of the leases. Rejects a ttl that is too long or too short for the strategy.
-pub fn ttl(
-    fields: &mut Fields,
-    app: &ApiState,
-    strategy: StrategyKey,
-) -> Result<Duration, Problem> {
+pub fn ttl(fields: &mut Fields, app: &ApiState, strategy: StrategyId) -> Result<Duration, Problem> {
     let ttl = fields.take_or_default(&TTL)?.0;
-    let name = strategy.row().name;
-    if let Some(max) = app.backends.ttl_max(strategy.row()).filter(|max| ttl > *max) {
+    let name = strategy.name();
+    if let Some(max) = app.backends.ttl_max(strategy).filter(|max| ttl > *max) {
         let max = max.as_millis();
         let detail = format!(
             "with lock={name}, the ttl cannot exceed the server's --redlock-restart-delay. Send a \
@@ -34,7 +27,7 @@ pub fn ttl(
         let valid = format!("at most {max} ms with lock={name}");
         return Err(Problem::invalid(TTL.name, detail, valid));
     }
-    if let Some((min, reason)) = strategy.row().ttl_min().filter(|(min, _)| ttl < *min) {
+    if let Some((min, reason)) = strategy.definition().ttl_min().filter(|(min, _)| ttl < *min) {
         let min = min.as_millis();
         let detail = format!(
             "the ttl is too short for lock={name}, which {reason}. Send a ttl of at least {min} ms"
@@ -46,14 +39,14 @@ pub fn ttl(
 }
 
 /// How often leases may be extended. Rejects extensions if the strategy cannot extend leases.
-pub fn extensions(fields: &mut Fields, strategy: StrategyKey) -> Result<u32, Problem> {
+pub fn extensions(fields: &mut Fields, strategy: StrategyId) -> Result<u32, Problem> {
     let extensions = fields.take_or_default(&EXTENSIONS)?.0;
-    if extensions == 0 || strategy.row().extends_leases {
+    if extensions == 0 || strategy.definition().extends_leases {
         return Ok(extensions);
     }
-    let extending = StrategyKey::rows().filter(|row| row.extends_leases);
+    let extending = Definition::all().filter(|row| row.extends_leases);
     let extending: Vec<&str> = extending.map(|row| row.name).collect();
-    let name = strategy.row().name;
+    let name = strategy.name();
     let extending = extending.join(", ");
     let valid = format!("0 with lock={name}, or up to {EXTENSIONS_MAX} with lock={extending}");
     let detail = format!(
@@ -64,16 +57,17 @@ pub fn extensions(fields: &mut Fields, strategy: StrategyKey) -> Result<u32, Pro
 }
 
 /// How the purchase is to misuse its lock. Rejects a mistake that does not apply to the strategy.
-pub fn mistake(fields: &mut Fields, strategy: StrategyKey) -> Result<Option<Mistake>, Problem> {
+pub fn mistake(fields: &mut Fields, strategy: StrategyId) -> Result<Option<Mistake>, Problem> {
     let Some(mistake) = fields.take(&MISTAKE)? else { return Ok(None) };
-    let applies = |id: &StrategyKey| id.row().mistakes().any(|it| it == mistake);
+    let applies = |id: &StrategyId| id.definition().mistakes().any(|it| it == mistake);
     if applies(&strategy) {
         return Ok(Some(mistake));
     }
-    let locks: Vec<&str> = StrategyKey::all().filter(applies).map(|id| id.row().name).collect();
+    let locks: Vec<&str> = StrategyId::all().filter(applies).map(|id| id.name()).collect();
     let locks = locks.join(", ");
-    let mistakes: Vec<String> = strategy.row().mistakes().map(|it| it.name().to_owned()).collect();
-    let lock = strategy.row().name;
+    let mistakes: Vec<String> =
+        strategy.definition().mistakes().map(|it| it.name().to_owned()).collect();
+    let lock = strategy.name();
     let name = mistake.name();
     if mistakes.is_empty() {
         let detail = format!(

@@ -7,11 +7,12 @@ use serde::Serialize;
 use utoipa::{IntoResponses, ToSchema};
 
 use crate::response::problem::{Responses, describe_responses};
-use locklab_locks::{lock::Votes, mistake::Mistake};
+use locklab_locks::lock::Votes;
 use locklab_shop::{
     measure::clock::millis,
+    mistake::Mistake,
     order::{
-        ExtendedOrder, Order,
+        Order,
         receipt::{Failure, Receipt},
     },
     outcome::Outcome,
@@ -126,7 +127,7 @@ impl IntoResponses for PurchaseReply {
 
 impl PurchaseReply {
     /// Builds the response from an order's receipt.
-    pub fn new(order: &ExtendedOrder<'_>, is_cart: bool, receipt: Receipt) -> Self {
+    pub fn new(order: &Order, is_cart: bool, receipt: Receipt) -> Self {
         let single = if is_cart { ItemResult::default() } else { receipt.line() };
         let (stock_before, stock_after) = single.told();
         let items = order.items.iter().zip(&receipt.lines).map(|(item, line)| {
@@ -148,11 +149,11 @@ impl PurchaseReply {
             duration_ms: millis(receipt.duration),
             error: error(order, &receipt),
             outcome: receipt.outcome,
-            lock: order.strategy.row().name,
-            mistake: order.faults.mistake().filter(|_| !receipt.repeated),
+            lock: order.strategy.name(),
+            mistake: order.mistake.filter(|_| !receipt.repeated),
             order_id: receipt.order_id,
             retries: receipt.retries,
-            contended: None,
+            contended: receipt.contended,
             wait_ms: millis(receipt.wait),
             hold_ms: millis(receipt.hold),
             fencing_token: single.fencing_token,
@@ -170,7 +171,7 @@ impl PurchaseReply {
 /// that has made a mistake is told of that instead.
 fn error(order: &Order, receipt: &Receipt) -> Option<String> {
     let is_cause = |it: &Mistake| receipt.outcome == Outcome::Fenced && has_made(*it, receipt);
-    let Some(mistake) = order.faults.mistake().filter(is_cause) else { return receipt.error() };
+    let Some(mistake) = order.mistake.filter(is_cause) else { return receipt.error() };
     let expiry = if receipt.violation.is_some() { ". Its lock also expired" } else { "" };
     Some(format!(
         "stale write rejected. With mistake={}, a purchase {}{expiry}",

@@ -16,12 +16,12 @@ use crate::request::param_types::{
 };
 use locklab_locks::{
     fault::{FAULTS_MAX, Fault},
-    mistake::Mistake,
     wait::RetryPolicy,
 };
 use locklab_shop::{
+    mistake::Mistake,
     product::{ITEMS_MAX, Item, Product},
-    strategy_key::StrategyKey,
+    strategy::StrategyId,
 };
 
 /// The parts of a parameter that do not depend on its type.
@@ -122,13 +122,13 @@ pub static HOLDER: Parameter<OrderId> = Parameter::new(
 pub static QUANTITY: Parameter<Quantity> =
     Parameter::new("quantity", Some("1"), "The number of units to buy. The default is 1.")
         .conditional_default();
-pub static LOCK: Parameter<StrategyKey> = Parameter::new(
+pub static LOCK: Parameter<StrategyId> = Parameter::new(
     "lock",
     Some("safe"),
     "The locking strategy to use. The default is `safe`. `/strategies` describes all of them.",
 )
 .alias("lock_strategy");
-pub static STORE_STRATEGY: Parameter<StrategyKey> = Parameter::new(
+pub static STORE_STRATEGY: Parameter<StrategyId> = Parameter::new(
     "lock",
     None,
     "The name of a strategy. The request then uses only the data store that holds that strategy's \

@@ -11,13 +11,14 @@ use crate::{request::strict_json::StrictJson, response::problem::Valid};
 use locklab_locks::{
     duration::{self, BareUnit, DURATION_PATTERN, DURATION_UNITS},
     fault::{FAULT_PATTERN, FAULT_VALID, Fault},
-    mistake::Mistake,
     wait::RetryPolicy,
 };
 use locklab_shop::{
+    mistake::Mistake,
     product::{Item, PRODUCT_NAME_PATTERN, PRODUCT_NAME_VALID, Product},
+    registry::Definition,
     stock::{KEEP_MIN, QUANTITY_MAX, STOCK_MAX, whole_number},
-    strategy_key::StrategyKey,
+    strategy::StrategyId,
 };
 
 const DELAY_MAX: Duration = Duration::from_secs(60);
@@ -319,17 +320,17 @@ impl<T: NamedVariant> Input for T {
     }
 }
 
-impl Input for StrategyKey {
+impl Input for StrategyId {
     fn parse(text: &str) -> Option<Self> {
         text.parse().ok()
     }
 
     fn valid() -> Valid {
-        Valid::OneOf(Self::rows().map(|row| row.name.to_owned()).collect())
+        Valid::OneOf(Definition::all().map(|row| row.name.to_owned()).collect())
     }
 
     fn schema() -> ObjectBuilder {
-        Self::typed().enum_values(Some(Self::rows().map(|row| row.name)))
+        Self::typed().enum_values(Some(Definition::all().map(|row| row.name)))
     }
 }
 

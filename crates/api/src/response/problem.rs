@@ -18,7 +18,7 @@ use locklab_shop::{
     order::receipt::{Failure, Receipt},
     outcome::Outcome,
     product::Product,
-    strategy_key::StrategyKey,
+    strategy::StrategyId,
 };
 
 pub(crate) const PROBLEM_JSON: &str = "application/problem+json";
@@ -201,8 +201,8 @@ impl Problem {
 
     /// The problem for a product that is not found under this strategy, or at all. A reset without
     /// a strategy would also affect the product in other stores.
-    pub fn absent(product: &Product, strategy: Option<StrategyKey>) -> Self {
-        let lock = strategy.map(|strategy| strategy.row().name);
+    pub fn absent(product: &Product, strategy: Option<StrategyId>) -> Self {
+        let lock = strategy.map(|strategy| strategy.name());
         let scope = lock.map(|lock| format!(" for lock={lock}")).unwrap_or_default();
         let lock = lock.map(|lock| format!("&lock={lock}")).unwrap_or_default();
         let reset = format!("reset?product={product}&stock=1{lock}");
@@ -211,7 +211,7 @@ impl Problem {
         Self { fix: Some(reset), ..Self::unknown_product(detail) }
     }
 
-    pub fn failed_purchase(strategy: StrategyKey, receipt: &Receipt) -> Self {
+    pub fn failed_purchase(strategy: StrategyId, receipt: &Receipt) -> Self {
         let outcome = receipt.outcome;
         let mut problem = match (outcome, &receipt.failure) {
             (_, Some(Failure::Absent(product))) => Self::absent(product, Some(strategy)),

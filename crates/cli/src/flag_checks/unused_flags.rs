@@ -9,12 +9,9 @@ use clap::Arg;
 
 use super::{is_typed, workload::Workload};
 use crate::{Embed, PartName, RedisMode, scenarios::uses_external_backends, waits_on_connection};
-use locklab_shop::{
-    strategy::{
-        StrategyId,
-        server::{Backend, Store},
-    },
-    strategy_key::StrategyKey,
+use locklab_shop::strategy::{
+    StrategyId,
+    server::{Backend, Store},
 };
 
 /// A typed flag that matters only if a lab is opened.
@@ -35,8 +32,8 @@ impl LabFlag {
 
     /// Whether a lab for these strategies uses the flag. Every lab connects to Redis.
     #[must_use]
-    pub fn is_used_by(&self, strategies: &[StrategyKey]) -> bool {
-        strategies.iter().map(|it| it.row()).any(|row| {
+    pub fn is_used_by(&self, strategies: &[StrategyId]) -> bool {
+        strategies.iter().map(|it| it.definition()).any(|row| {
             let used = [Backend::Redis, row.backend, row.store.into()];
             self.backends.is_empty() || self.backends.iter().any(|it| used.contains(it))
         })
@@ -106,7 +103,7 @@ fn of_inherited(id: &str, run: &Workload<'_>) -> Option<String> {
             because(has_queue, "does not use `queue` in this run")
         }
         // A custom lock may apply the prefix, wherever it is stored.
-        "lock_prefix" if run.strategies.iter().any(|it| it.is_custom()) => None,
+        "lock_prefix" if run.strategies.iter().any(|it| it.definition().is_custom) => None,
         _ => match backends_of(id) {
             [] => serves(is_server),
             backends => of_backend(id, backends, run),
@@ -208,7 +205,7 @@ fn of_own(id: &str, run: &Workload<'_>) -> Option<&'static str> {
     let has_part = |parts: &[PartName]| run.values("parts").any(|it| parts.contains(&it));
     // A purchase also waits for a row, for an SQL connection, and in the queue.
     let blocks = run.may_run(|it| {
-        let row = it.row();
+        let row = it.definition();
         it == StrategyId::Queue
             || row.store != Store::Redis
             || matches!(row.backend, Backend::Postgres | Backend::MySql)
@@ -219,7 +216,8 @@ fn of_own(id: &str, run: &Workload<'_>) -> Option<&'static str> {
         ),
         ("retry" | "compare", "wait") if blocks => None,
         ("retry" | "compare", "base" | "cap" | "max_retries" | "max-retries" | "wait") => {
-            let is_turned_off = !run.may_retry() && run.may_run(|it| it.row().heeds_retry());
+            let is_turned_off =
+                !run.may_retry() && run.may_run(|it| it.definition().uses_retry_policy());
             is_turned_off.then_some(" with --retry=none. Remove it, or choose another --retry")
         }
         ("partition", "hows") => (!has_part(&[Minority, Majority, EtcdMember, ZookeeperServer]))

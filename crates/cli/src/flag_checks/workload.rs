@@ -7,10 +7,7 @@ use crate::{
     Anomaly, Cli, Command, Config, Embed, FailoverPart, PartName, Scenario, scenarios::is_scenario,
 };
 use locklab_locks::wait::RetryPolicy;
-use locklab_shop::{
-    strategy::{StrategyId, server::Backend},
-    strategy_key::StrategyKey,
-};
+use locklab_shop::strategy::{StrategyId, server::Backend};
 
 pub(super) struct Workload<'a> {
     /// The name of the subcommand.
@@ -21,7 +18,7 @@ pub(super) struct Workload<'a> {
     /// The flags of the subcommand, and those that it inherits.
     pub matches: &'a ArgMatches,
     /// Empty if the flags do not tell.
-    pub strategies: Vec<StrategyKey>,
+    pub strategies: Vec<StrategyId>,
 }
 
 impl<'a> Workload<'a> {
@@ -38,8 +35,8 @@ impl<'a> Workload<'a> {
         };
         let strategies = match scenario {
             Some(Scenario::Oversell(args)) => args.strategies(config),
-            Some(Scenario::Leader(args)) => args.locks().map(Into::into).collect(),
-            Some(Scenario::RunAll(_)) => vec![StrategyId::None.into(), StrategyId::Safe.into()],
+            Some(Scenario::Leader(args)) => args.locks().collect(),
+            Some(Scenario::RunAll(_)) => vec![StrategyId::None, StrategyId::Safe],
             Some(Scenario::Charge(_)) => {
                 [StrategyId::Atomic, StrategyId::PostgresAtomic, StrategyId::MysqlAtomic]
                     .map(Into::into)
@@ -62,7 +59,7 @@ impl<'a> Workload<'a> {
     }
 
     /// Whether any strategy of the run may meet the condition.
-    pub fn may_run(&self, condition: impl Fn(StrategyKey) -> bool) -> bool {
+    pub fn may_run(&self, condition: impl Fn(StrategyId) -> bool) -> bool {
         self.strategies.is_empty() || self.strategies.iter().copied().any(condition)
     }
 
@@ -84,7 +81,9 @@ impl<'a> Workload<'a> {
             "anomaly" => self.values("names").any(|it| of_anomaly(it).contains(&backend)),
             "failover" => self.values("parts").any(|it| of_failover(it).contains(&backend)),
             "partition" => self.values("parts").any(|it| of_partition(it).contains(&backend)),
-            _ => self.may_run(|it| [it.row().backend, it.row().store.into()].contains(&backend)),
+            _ => self.may_run(|it| {
+                [it.definition().backend, it.definition().store.into()].contains(&backend)
+            }),
         }
     }
 

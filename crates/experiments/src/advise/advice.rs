@@ -257,7 +257,7 @@ impl Advice {
     /// The headline with its strategy, as a sentence.
     pub(super) fn sentence(&self) -> String {
         match self.strategy {
-            Some(id) => format!("{} (`{}`).", self.headline, id.row().name),
+            Some(id) => format!("{} (`{}`).", self.headline, id.name()),
             None => format!("{}.", self.headline),
         }
     }

@@ -6,7 +6,7 @@ use super::{
     questions::{Answer, RESOURCE},
 };
 use locklab_cli::{AdviseArgs, AdviseOptions};
-use locklab_shop::strategy_key::StrategyKey;
+use locklab_shop::strategy::StrategyId;
 
 /// What all flags set, in the order in which it applies.
 pub fn given_settings(args: &AdviseArgs, options: &AdviseOptions) -> Vec<Setting> {
@@ -46,13 +46,13 @@ pub fn validate(options: &AdviseOptions, resource: &Answer) -> Result<(), String
 /// Rejects a typed flag for a backend on which none of the `tested` strategies runs.
 pub fn require_use(
     options: &AdviseOptions,
-    tested: &[StrategyKey],
+    tested: &[StrategyId],
     decision: &Decision,
 ) -> Result<(), String> {
     let Some(flag) = options.lab_flags.iter().find(|it| !it.is_used_by(tested)) else {
         return Ok(());
     };
-    let names = Vec::from_iter(tested.iter().map(|it| format!("`{}`", it.row().name)));
+    let names = Vec::from_iter(tested.iter().map(|it| format!("`{}`", it.name())));
     let tests = match names.is_empty() {
         true => "runs no test".to_owned(),
         false => format!("tests only {}", names.join(", ")),

@@ -86,24 +86,24 @@ pub async fn measure(
     lock: StrategyId,
     seed: u64,
 ) -> (Part, Measurement) {
-    let row = lock.row();
+    let row = lock.definition();
     let load = load(case);
-    let title = compare::title(lock.into(), &[load]);
+    let title = compare::title(lock, &[load]);
     let mut part = Part::new(format!("Test of {title}{}", scaled(case, &load)));
     let mut measurement = Measurement { race: None, paused: None };
-    let policy = match row.family {
+    let policy = match row.family() {
         Family::LockFree => RetryPolicy::Jitter,
         // Under `fifo`, the clients of one process share a lease. They would not contend, and the
         // throughput would be overstated.
         Family::Lock => RetryPolicy::Notify,
     };
-    if let Err(reason) = harness.need(lock.into()) {
-        part.unknown(checks::guarantee(lock.into(), &load, &[policy]).claim(), reason);
+    if let Err(reason) = harness.need(lock) {
+        part.unknown(checks::guarantee(lock, &load, &[policy]).claim(), reason);
         return (part, measurement);
     }
-    let race = race(harness, Cell { lock: lock.into(), policy }, &load, seed).await;
+    let race = race(harness, Cell { lock, policy }, &load, seed).await;
     if let Some(sample) = part.known(race) {
-        checks::judge(&mut part, lock.into(), &load, &[&sample]);
+        checks::judge(&mut part, lock, &load, &[&sample]);
         part.measure("throughput", "units/s", vec![sample.sold_per_s]);
         let p99 = sample::quantile(&sample.waits_ms, 0.99);
         part.measure(
@@ -122,9 +122,9 @@ pub async fn measure(
 
 /// Shows what this lock cannot prevent: a holder pauses, another acquires the lock, and both write.
 pub async fn control(harness: &Harness, lock: StrategyId) -> Part {
-    let name = lock.row().name;
+    let name = lock.name();
     let mut part = Part::new(format!("Test of {name}: the holder pauses past its TTL"));
-    if harness.allows(lock.into(), &mut part, "the stale write is accepted") {
+    if harness.allows(lock, &mut part, "the stale write is accepted") {
         let settings = Settings::default();
         settings.record(stop(harness, lock, &mut part)).await;
         settings.show(&mut part);
@@ -146,7 +146,7 @@ async fn race(
 
 /// Whether the strategy guarantees safety with a paused holder in this use case.
 fn survives_pauses(case: &Case, lock: StrategyId) -> bool {
-    match lock.row().expected {
+    match lock.definition().expected {
         Expected::Exact | Expected::ExactWhileConnected | Expected::ExactInLayers => true,
         Expected::ExactAlways => checks_tokens(case),
         _ => false,
@@ -156,7 +156,11 @@ fn survives_pauses(case: &Case, lock: StrategyId) -> bool {
 /// Pauses a holder, and returns the worst result of the checks.
 async fn stop(harness: &Harness, lock: StrategyId, part: &mut Part) -> CheckResult {
     let before = part.checks.len();
-    let stopped = pause::stop(harness, PAUSE_TTL, lock.into(), 1, part).await;
+    let stopped = pause::stop(harness, PAUSE_TTL, lock, 1, part).await;
     part.known(stopped);
-    part.checks[before..].iter().map(|check| check.met).max().unwrap_or(CheckResult::Unknown)
+    part.checks[before..]
+        .iter()
+        .map(|check| check.result)
+        .max()
+        .unwrap_or(CheckResult::Inconclusive)
 }

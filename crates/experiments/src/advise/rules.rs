@@ -3,9 +3,12 @@
 use super::{case::Case, decision::Decision};
 use locklab_cli::{Change, DoubleSale, Spread, Target};
 use locklab_locks::{lease::renewal::HOLD_TTLS_MAX, step::Step};
-use locklab_shop::strategy::{
-    Expected, Family, Strategy, StrategyId,
-    server::{Backend, Store},
+use locklab_shop::{
+    registry::Definition,
+    strategy::{
+        Expected, Family, StrategyId,
+        server::{Backend, Store},
+    },
 };
 
 /// Why a strategy fits a case, or why it does not.
@@ -13,8 +16,8 @@ pub type Fit = Result<String, String>;
 
 /// Whether a strategy needs a lock service.
 pub fn is_lock(strategy: StrategyId) -> bool {
-    let row = strategy.row();
-    row.family == Family::Lock && row.expected != Expected::ExactOnOneServer
+    let row = strategy.definition();
+    row.family() == Family::Lock && row.expected != Expected::ExactOnOneServer
 }
 
 /// The rulings on all strategies. Those that fit come first: the recommended one, then those that
@@ -22,18 +25,19 @@ pub fn is_lock(strategy: StrategyId) -> bool {
 pub fn assessments(decision: &Decision) -> Vec<(StrategyId, Fit)> {
     let case = &decision.case;
     let rule = |row| assessment(case, row).and_then(|reason| after_failover(case, row, reason));
-    let mut assessments: Vec<_> = StrategyId::all().map(|id| (id, rule(id.row()))).collect();
+    let mut assessments: Vec<_> =
+        StrategyId::standard().map(|id| (id, rule(id.definition()))).collect();
     assessments.sort_by_key(|(id, assessment)| match assessment {
         Err(_) => (3, false),
         Ok(_) if decision.advice.strategy == Some(*id) => (0, false),
         // For a row, the lock that also locks the row comes first.
-        Ok(_) if is_lock(*id) => (2, case.change != Change::Row || !id.row().locks_rows()),
-        Ok(_) => (1, !is_atomic(id.row())),
+        Ok(_) if is_lock(*id) => (2, case.change != Change::Row || !id.definition().locks_rows()),
+        Ok(_) => (1, !is_atomic(id.definition())),
     });
     assessments
 }
 
-fn is_atomic(row: &Strategy) -> bool {
+fn is_atomic(row: &Definition) -> bool {
     row.steps.contains(&Step::Take)
 }
 
@@ -42,7 +46,7 @@ pub fn checks_tokens(case: &Case) -> bool {
     !case.is_job() || case.target != Target::Api
 }
 
-fn assessment(case: &Case, row: &Strategy) -> Fit {
+fn assessment(case: &Case, row: &Definition) -> Fit {
     if matches!(row.expected, Expected::Oversells | Expected::OversellsOrSticks) {
         return Err("It is unsafe, and can oversell.".to_owned());
     }
@@ -70,14 +74,14 @@ fn assessment(case: &Case, row: &Strategy) -> Fit {
         let missing = <&str>::from(missing);
         return Err(format!("It needs {missing}. If you run that too, add it with --backend."));
     }
-    match row.family {
+    match row.family() {
         Family::LockFree => without_lease(case, row).map(str::to_owned).map_err(str::to_owned),
         Family::Lock => with_lease(case, row),
     }
 }
 
 /// Amends the ruling on a strategy that fits, if a failover can lose the latest writes.
-fn after_failover(case: &Case, row: &Strategy, reason: String) -> Fit {
+fn after_failover(case: &Case, row: &Definition, reason: String) -> Fit {
     // A mutex is in the process, and the database behind `layered` is safe without its lock.
     let needs_no_redis = [Expected::ExactOnOneServer, Expected::ExactInLayers];
     let is_in_redis = row.backend == Backend::Redis && !needs_no_redis.contains(&row.expected);
@@ -92,14 +96,14 @@ fn after_failover(case: &Case, row: &Strategy, reason: String) -> Fit {
     }
 }
 
-fn missing_backend(case: &Case, row: &Strategy) -> Option<Backend> {
+fn missing_backend(case: &Case, row: &Definition) -> Option<Backend> {
     // A lock can protect anything, so it needs only its lock service.
-    let needs_store = row.family == Family::LockFree || row.expected == Expected::ExactInLayers;
+    let needs_store = row.family() == Family::LockFree || row.expected == Expected::ExactInLayers;
     let store = needs_store.then(|| Backend::from(row.store));
     [row.backend].into_iter().chain(store).find(|backend| !case.has(*backend))
 }
 
-fn without_lease(case: &Case, row: &Strategy) -> Result<&'static str, &'static str> {
+fn without_lease(case: &Case, row: &Definition) -> Result<&'static str, &'static str> {
     if case.is_job() {
         Err("It protects only stock, not a job.")
     } else if case.change == Change::Row && row.store == Store::Redis {
@@ -117,7 +121,7 @@ fn without_lease(case: &Case, row: &Strategy) -> Result<&'static str, &'static s
     }
 }
 
-fn with_lease(case: &Case, row: &Strategy) -> Fit {
+fn with_lease(case: &Case, row: &Definition) -> Fit {
     let ttl = case.ttl;
     let worst = case.worst;
     match row.expected {

@@ -117,7 +117,7 @@ pub async fn reproduce(ledger: &Ledger, part: &mut Part) -> Result<(), ScenarioE
         );
         let initial = tally.initial;
         let totals = Tally { stock: tally.expected(), ..tally };
-        part.did("double-booking", LockOutcome::of(&totals, true, false));
+        part.record_outcome("double-booking", LockOutcome::of(&totals, true, false));
         part.check(claim, seen, is_met);
         part.evidence.push(json!({
             "claim": claim, "steps": ledger.steps(),

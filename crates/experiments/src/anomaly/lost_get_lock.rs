@@ -131,10 +131,10 @@ async fn check_ownership_first(
     part: &mut Part,
 ) -> Result<(), ScenarioError> {
     let strategy = StrategyId::MysqlLock;
-    if let Some(reason) = lab.backends().unavailable_reason(strategy.row()) {
+    if let Some(reason) = lab.backends().unavailable_reason(strategy) {
         return Err(ScenarioError::NotMeasured(reason));
     }
-    let product = harness::product("anomaly", strategy.into())?;
+    let product = harness::product("anomaly", strategy)?;
     let shop = lab.shop();
     shop.reset(&product, 1, Some(strategy)).await?;
     let lock = format!("locklab:{product}");

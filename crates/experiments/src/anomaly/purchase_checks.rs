@@ -11,7 +11,7 @@ pub struct Purchase {
     pub session: i64,
     #[serde(flatten)]
     pub read_stock: StockRead,
-    pub did: PurchaseResult,
+    pub outcome: PurchaseResult,
 }
 
 /// What a buyer read of the stock, and what was true at that moment.
@@ -34,16 +34,16 @@ pub enum PurchaseResult {
 
 impl Purchase {
     pub fn seen(&self) -> String {
-        let Self { buyer, session, read_stock: StockRead { read, free }, did } = self;
+        let Self { buyer, session, read_stock: StockRead { read, free }, outcome } = self;
         let who = if *buyer == "buyer" { "buyer".to_owned() } else { format!("{buyer} buyer") };
         let real =
             if read == free { String::new() } else { format!(", but the real stock was {free}") };
-        let did = match did {
+        let outcome = match outcome {
             PurchaseResult::Sold => "That buyer completed its purchase".to_owned(),
             PurchaseResult::TurnedAway => "That buyer found the product sold out".to_owned(),
             PurchaseResult::Failed(reason) => format!("That buyer got an error ({reason})"),
         };
-        format!("The {who} (session {session}) read a stock of {read}{real}. {did}")
+        format!("The {who} (session {session}) read a stock of {read}{real}. {outcome}")
     }
 }
 
@@ -75,14 +75,14 @@ impl ExpectedResult {
     pub fn is_met(self, purchases: &[Purchase], tally: &Tally) -> bool {
         let is_exact = tally.initial > 0 && tally.sold == tally.initial;
         let is_oversold_by_one = tally.initial > 0 && tally.oversold() == 1;
-        let all_sold = purchases.iter().all(|purchase| purchase.did == PurchaseResult::Sold);
+        let all_sold = purchases.iter().all(|purchase| purchase.outcome == PurchaseResult::Sold);
         let misread = purchases
             .iter()
             .any(|Purchase { read_stock: stock_read, .. }| stock_read.read > stock_read.free);
         let turned_away =
-            purchases.iter().any(|purchase| purchase.did == PurchaseResult::TurnedAway);
+            purchases.iter().any(|purchase| purchase.outcome == PurchaseResult::TurnedAway);
         let failed =
-            purchases.iter().any(|purchase| matches!(purchase.did, PurchaseResult::Failed(_)));
+            purchases.iter().any(|purchase| matches!(purchase.outcome, PurchaseResult::Failed(_)));
         match self {
             Self::Misread => is_oversold_by_one && all_sold && misread,
             Self::Overlap => is_oversold_by_one && all_sold && !misread && purchases.len() > 1,
@@ -96,8 +96,8 @@ impl ExpectedResult {
 mod tests {
     use super::*;
 
-    fn purchase(read: i64, free: i64, did: PurchaseResult) -> Purchase {
-        Purchase { buyer: "first", session: 1, read_stock: StockRead { read, free }, did }
+    fn purchase(read: i64, free: i64, outcome: PurchaseResult) -> Purchase {
+        Purchase { buyer: "first", session: 1, read_stock: StockRead { read, free }, outcome }
     }
 
     fn tally(initial: i64, sold: i64) -> Tally {
@@ -131,8 +131,8 @@ mod tests {
                 ExpectedResult::TurnedAway,
                 ExpectedResult::Failed,
             ];
-            let met = all.into_iter().filter(|ends| ends.is_met(&purchases, &tally));
-            assert_eq!(met.collect::<Vec<_>>(), expected, "{purchases:?} {tally:?}");
+            let result = all.into_iter().filter(|ends| ends.is_met(&purchases, &tally));
+            assert_eq!(result.collect::<Vec<_>>(), expected, "{purchases:?} {tally:?}");
         }
     }
 }

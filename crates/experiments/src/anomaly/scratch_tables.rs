@@ -188,7 +188,7 @@ impl Ledger {
         observed.push(totals(&tally));
         let anomaly = part.title.split(':').next().unwrap_or_default().to_owned();
         let counted = Tally { stock: tally.expected(), ..tally };
-        part.did(&anomaly, LockOutcome::of(&counted, true, false));
+        part.record_outcome(&anomaly, LockOutcome::of(&counted, true, false));
         part.check(claim, observed.join(". "), expected.is_met(purchases, &tally));
         part.evidence.push(json!({
             "claim": claim, "expected": expected, "purchases": purchases, "steps": self.steps(),
@@ -267,24 +267,24 @@ impl Buyer<'_> {
 
     /// Buys one unit and commits, if `stock_read` shows one.
     pub async fn decide(&mut self, item: &str, stock_read: StockRead, writes: Writes) -> Purchase {
-        let did = match stock_read.read {
+        let outcome = match stock_read.read {
             ..=0 => PurchaseResult::TurnedAway,
             read => match self.buy(item, read, writes).await {
                 Ok(()) => PurchaseResult::Sold,
                 Err(error) => PurchaseResult::Failed(error.to_string()),
             },
         };
-        self.leave(stock_read, did).await
+        self.leave(stock_read, outcome).await
     }
 
     /// Ends the purchase. Unless it has sold, its transaction is rolled back.
-    pub async fn leave(&mut self, stock_read: StockRead, did: PurchaseResult) -> Purchase {
-        if did != PurchaseResult::Sold && self.is_open {
+    pub async fn leave(&mut self, stock_read: StockRead, outcome: PurchaseResult) -> Purchase {
+        if outcome != PurchaseResult::Sold && self.is_open {
             // An error means that the connection is closed, which rolls back as well.
             self.run("ROLLBACK").await.ok();
         }
         self.is_open = false;
-        Purchase { buyer: self.name, session: self.id, read_stock: stock_read, did }
+        Purchase { buyer: self.name, session: self.id, read_stock: stock_read, outcome }
     }
 
     async fn buy(&mut self, item: &str, read: i64, writes: Writes) -> Result<(), BackendError> {

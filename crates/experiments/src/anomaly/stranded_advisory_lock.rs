@@ -270,47 +270,50 @@ mod tests {
         }
     }
 
-    fn met(judge: impl Fn(&mut Part, &LockAttempts), attempts: &LockAttempts) -> Vec<bool> {
+    fn result(judge: impl Fn(&mut Part, &LockAttempts), attempts: &LockAttempts) -> Vec<bool> {
         let mut part = Part::new("a lock");
         judge(&mut part, attempts);
-        part.checks.iter().map(|check| check.met == CheckResult::Yes).collect()
+        part.checks.iter().map(|check| check.result == CheckResult::Passed).collect()
     }
 
     #[test]
     fn stranded_lock_checks() {
-        let met = |attempts: LockAttempts| met(judge_stranded, &attempts);
+        let result = |attempts: LockAttempts| result(judge_stranded, &attempts);
         let yes = |session| LockReply { session, yes: true };
-        assert_eq!(met(attempts()), [true, true, true, true]);
+        assert_eq!(result(attempts()), [true, true, true, true]);
         assert_eq!(
-            met(LockAttempts { released: Some(yes(2)), ..attempts() }),
+            result(LockAttempts { released: Some(yes(2)), ..attempts() }),
             [false, true, true, true]
         );
-        assert_eq!(met(LockAttempts { released: None, ..attempts() }), [false, true, true, true]);
-        assert_eq!(met(LockAttempts { next: yes(2), ..attempts() }), [true, false, true, true]);
         assert_eq!(
-            met(LockAttempts { same: Some(yes(2)), ..attempts() }),
+            result(LockAttempts { released: None, ..attempts() }),
+            [false, true, true, true]
+        );
+        assert_eq!(result(LockAttempts { next: yes(2), ..attempts() }), [true, false, true, true]);
+        assert_eq!(
+            result(LockAttempts { same: Some(yes(2)), ..attempts() }),
             [true, true, false, true]
         );
         assert_eq!(
-            met(LockAttempts { holders: Vec::new(), ..attempts() }),
+            result(LockAttempts { holders: Vec::new(), ..attempts() }),
             [true, true, true, false]
         );
     }
 
     #[test]
     fn control_lock_must_be_held_then_released() {
-        let met = |attempts: LockAttempts| {
-            met(|part, attempts| judge_free(part, "it is free", attempts), &attempts)
+        let result = |attempts: LockAttempts| {
+            result(|part, attempts| judge_free(part, "it is free", attempts), &attempts)
         };
         let next = LockReply { session: 2, yes: true };
         let free = || LockAttempts { holders: Vec::new(), next, ..attempts() };
-        assert_eq!(met(free()), [true]);
-        assert_eq!(met(attempts()), [false], "stranded");
+        assert_eq!(result(free()), [true]);
+        assert_eq!(result(attempts()), [false], "stranded");
         assert_eq!(
-            met(LockAttempts { meanwhile: Some(next), ..free() }),
+            result(LockAttempts { meanwhile: Some(next), ..free() }),
             [false],
             "never exclusive"
         );
-        assert_eq!(met(LockAttempts { meanwhile: None, ..free() }), [false]);
+        assert_eq!(result(LockAttempts { meanwhile: None, ..free() }), [false]);
     }
 }

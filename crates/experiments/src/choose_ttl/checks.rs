@@ -13,7 +13,7 @@ use locklab_report::{
     Part, Picture,
     picture::{Curve, Curves, Group},
 };
-use locklab_shop::{outcome::Outcome, strategy_key::StrategyKey};
+use locklab_shop::{outcome::Outcome, strategy::StrategyId};
 
 /// The TTLs that are listed, as multiples of the 99th percentile of hold times.
 const MULTIPLES: [f64; 8] = [0.5, 0.75, 1.0, 1.5, 2.0, 3.0, 5.0, 10.0];
@@ -34,7 +34,7 @@ const CAVEAT: &str = "This estimate ignores pauses that are longer than any samp
 pub const WORK_CAP: Duration = Duration::from_secs(1);
 
 pub struct Samples {
-    pub lock: StrategyKey,
+    pub lock: StrategyId,
     /// All hold times in ms, the shortest first.
     pub holds: Vec<f64>,
     /// The work from which more can be drawn, in ms, the shortest first.
@@ -48,7 +48,7 @@ pub struct Samples {
 
 impl Samples {
     /// Hold times and work are in ms, the shortest first.
-    pub fn new(args: &ChooseTtlArgs, lock: StrategyKey, holds: Vec<f64>, works: Vec<f64>) -> Self {
+    pub fn new(args: &ChooseTtlArgs, lock: StrategyId, holds: Vec<f64>, works: Vec<f64>) -> Self {
         Self { lock, holds, works, are_given: args.holds.is_some(), risk: args.risk }
     }
 
@@ -64,7 +64,7 @@ impl Samples {
 
     /// The longest hold time that does not exceed a TTL, in ms.
     pub fn limit(&self, ttl: Duration) -> f64 {
-        millis(self.lock.row().validity(ttl))
+        millis(self.lock.definition().validity(ttl))
     }
 }
 
@@ -369,7 +369,7 @@ mod tests {
     #[test]
     fn the_printed_range_decides_the_check() {
         let works = vec![1.0, 9.0];
-        let lock = StrategyKey::default();
+        let lock = StrategyId::default();
         let samples = Samples { lock, holds: works.clone(), works, are_given: true, risk: 0.01 };
         for violations in 0..=20 {
             let purchase = |index| TimedPurchase {
@@ -383,7 +383,7 @@ mod tests {
             let mut part = Part::default();
             let row = compare(&samples, &("p50", ttl(5.0), Some(trial)), &mut part);
             assert_eq!(row[2], "10.0% to 90.0%");
-            let is_met = part.checks[0].met == locklab_report::CheckResult::Yes;
+            let is_met = part.checks[0].result == locklab_report::CheckResult::Passed;
             assert_eq!(is_met, (2..=18).contains(&violations), "{violations}");
         }
     }
@@ -392,7 +392,7 @@ mod tests {
     fn candidates_reach_beyond_a_rare_slow_hold() {
         for (slow, expected) in [(400.0, 500), (1_000.0, 1_000), (1_001.0, 1_500), (9e4, 100_000)] {
             let holds = [vec![50.0; 4_960], vec![slow; 40]].concat();
-            let lock = StrategyKey::default();
+            let lock = StrategyId::default();
             let samples = Samples { lock, works: Vec::new(), holds, are_given: true, risk: 0.001 };
             assert_eq!(risks(&samples).2, Some(Duration::from_millis(expected)), "{slow}");
         }

@@ -9,10 +9,10 @@ use tokio::time::{self, Duration};
 use crate::{AGAIN, FinalState, Harness, STEP_TIMEOUT, ScenarioError, harness::settings};
 use locklab_locks::token::OwnerToken;
 use locklab_shop::{
-    order::{ExtendedOrder, Order, receipt::Receipt},
+    order::{Order, receipt::Receipt},
     outcome::Outcome,
     shop::Shop,
-    strategy_key::StrategyKey,
+    strategy::StrategyId,
 };
 
 /// A TTL that is longer than any measured hold time.
@@ -66,7 +66,6 @@ type WorkQueue<'a> = Mutex<std::slice::Iter<'a, Duration>>;
 /// Buys in a loop until the work or the stock runs out.
 async fn buy(
     shop: &Shop,
-    lock: StrategyKey,
     order: &Order,
     queue: &WorkQueue<'_>,
 ) -> Result<Vec<TimedPurchase>, ScenarioError> {
@@ -75,8 +74,7 @@ async fn buy(
     loop {
         let work = queue.lock().next().copied();
         let Some(work) = work else { return Ok(purchases) };
-        let receipt =
-            time::timeout(work + STEP_TIMEOUT, buy_when_free(shop, lock, order, work)).await;
+        let receipt = time::timeout(work + STEP_TIMEOUT, buy_when_free(shop, order, work)).await;
         let receipt = receipt.map_err(|_| {
             let seconds = (work + STEP_TIMEOUT).as_secs();
             ScenarioError::NotMeasured(format!(
@@ -102,10 +100,10 @@ async fn buy(
 
 /// Retries until the lock is free. Each attempt is a separate order, so that the receipt excludes
 /// time spent waiting.
-async fn buy_when_free(shop: &Shop, lock: StrategyKey, order: &Order, delay: Duration) -> Receipt {
+async fn buy_when_free(shop: &Shop, order: &Order, delay: Duration) -> Receipt {
     loop {
         let order = Order { id: OwnerToken::random(), delay, ..order.clone() };
-        let (receipt, _) = shop.execute(&ExtendedOrder::borrowed(lock, &order)).await;
+        let receipt = shop.purchase(&order).await;
         if receipt.outcome != Outcome::Busy {
             return receipt;
         }
@@ -117,15 +115,15 @@ async fn buy_when_free(shop: &Shop, lock: StrategyKey, order: &Order, delay: Dur
 /// purchases in flight finish and the rest is skipped.
 pub async fn measure(
     harness: &Harness,
-    lock: StrategyKey,
+    lock: StrategyId,
     works: &[Duration],
     buyers: u32,
 ) -> Result<Vec<TimedPurchase>, ScenarioError> {
     let queue = Mutex::new(works.iter());
     let buys = (0..buyers).map(|_| async {
         let product = harness.create_product("choose-ttl", lock, works.len() as u64).await?;
-        let order = Order { ttl: LONG_TTL, ..Order::of(lock.stand_in(), product) };
-        buy(harness.lab.shop(), lock, &order, &queue).await
+        let order = Order { ttl: LONG_TTL, ..Order::of(lock, product) };
+        buy(harness.lab.shop(), &order, &queue).await
     });
     let mut all = std::pin::pin!(try_join_all(buys));
     let purchases = match harness.until_stopped(&mut all).await {
@@ -141,7 +139,7 @@ pub async fn measure(
 /// Sells `units` units under a TTL, with contention.
 pub async fn contend(
     harness: &Harness,
-    lock: StrategyKey,
+    lock: StrategyId,
     works: &[Duration],
     ttl: Duration,
     units: u32,
@@ -149,9 +147,9 @@ pub async fn contend(
     let units = units.div_ceil(PRODUCTS as u32);
     let sales = works.chunks(works.len().div_ceil(PRODUCTS)).map(|works| async {
         let product = harness.create_product("choose-ttl", lock, units.into()).await?;
-        let order = Order { ttl, ..Order::of(lock.stand_in(), product.clone()) };
+        let order = Order { ttl, ..Order::of(lock, product.clone()) };
         let queue = Mutex::new(works.iter());
-        let buys = (0..BUYERS).map(|_| buy(harness.lab.shop(), lock, &order, &queue));
+        let buys = (0..BUYERS).map(|_| buy(harness.lab.shop(), &order, &queue));
         let purchases = try_join_all(buys).await?.concat();
         let final_state = FinalState::of(&harness.lab, &product, lock).await?;
         Ok::<_, ScenarioError>((purchases, final_state.tally))

@@ -22,11 +22,10 @@ use locklab_locks::wait::precise_timer;
 use locklab_report::RunEntry;
 use locklab_shop::{
     measure::{clock, sample},
-    order::{ExtendedOrder, Order, receipt::Receipt},
+    order::{Order, receipt::Receipt},
     outcome::Outcome,
     product::Product,
     shop::Shop,
-    strategy_key::StrategyKey,
 };
 
 /// How well the generator kept to its schedule.
@@ -113,7 +112,7 @@ pub async fn run(
         }
         let due_ns = start_ns + offset.as_nanos() as u64;
         let client = Client { order, product, due, due_ns, is_held_back: reached_max_in_flight };
-        pending.spawn(client.purchase(Arc::clone(harness.lab.shop()), race.lock));
+        pending.spawn(client.purchase(Arc::clone(harness.lab.shop())));
     }
     while let Some(ended) = pending.join_next().await {
         record(ended)?;
@@ -144,21 +143,21 @@ struct Ended {
 }
 
 impl Client {
-    async fn purchase(self, shop: Arc<Shop>, lock: StrategyKey) -> Ended {
+    async fn purchase(self, shop: Arc<Shop>) -> Ended {
         let Self { mut order, product, due, due_ns, is_held_back } = self;
         let lag = due.elapsed();
         // The wait counts from the scheduled time, which bounds the run.
         order.patience.wait = order.patience.wait.saturating_sub(lag);
         let is_sent = !order.patience.wait.is_zero();
-        let (receipt, is_contended) = match is_sent {
-            true => shop.execute(&ExtendedOrder::borrowed(lock, &order)).await,
-            false => (Receipt { outcome: Outcome::Busy, ..Receipt::blank(1) }, None),
+        let receipt = match is_sent {
+            true => shop.purchase(&order).await,
+            false => Receipt { outcome: Outcome::Busy, ..Receipt::blank(1) },
         };
         Ended {
             entry: RunEntry::new(0, &order, &receipt, due_ns, clock::now_ns()),
             product,
             is_sent,
-            is_contended: is_contended == Some(true),
+            is_contended: receipt.contended == Some(true),
             lag: (!is_held_back).then_some(lag),
         }
     }

@@ -89,7 +89,8 @@ pub struct Sample {
     pub undecided: usize,
     /// The error of the first such purchase.
     pub error: Option<String>,
-    pub did: Option<LockOutcome>,
+    #[serde(rename = "did")]
+    pub outcome: Option<LockOutcome>,
     /// Whether the audit passed.
     pub ok: bool,
     /// Warnings about gaps in the history.
@@ -104,8 +105,7 @@ pub struct Sample {
 impl Sample {
     /// Whether this is a run of a strategy with a retry policy. `None` stands for any policy.
     pub fn is_of(&self, strategy: &str, retry: Option<&str>) -> bool {
-        self.cell.lock.row().name == strategy
-            && retry.is_none_or(|it| it == self.cell.policy.name())
+        self.cell.lock.name() == strategy && retry.is_none_or(|it| it == self.cell.policy.name())
     }
 }
 
@@ -114,14 +114,15 @@ type CpuTimes = [Option<Duration>; 2];
 
 impl Cell {
     pub fn name(&self) -> String {
-        format!("{}, retry={}", self.lock.row().name, self.policy.name())
+        format!("{}, retry={}", self.lock.name(), self.policy.name())
     }
 
     /// Whether a ranking of these samples counts this cell. Under `fifo`, most purchases send no
     /// lock commands, which would flatter every lock. So it counts only as the sole policy.
     pub fn is_ranked(self, samples: &[Sample]) -> bool {
         let is_fifo = |cell: Self| cell.policy == RetryPolicy::Fifo;
-        !(is_fifo(self) && self.lock.row().has_lock()) || samples.iter().all(|it| is_fifo(it.cell))
+        !(is_fifo(self) && self.lock.definition().has_lock())
+            || samples.iter().all(|it| is_fifo(it.cell))
     }
 
     pub async fn measure(
@@ -135,7 +136,7 @@ impl Cell {
         let race = load.race(self);
         let products = self.create_products(harness, race.scenario, load.products).await?;
         let plans = shuffled(load.buyers, seed, |buyer| {
-            let plan = Plan::new(buyer, race.lock, race.order(&products[0]));
+            let plan = Plan::new(buyer, race.order(&products[0]));
             Plan { until: Some(load.duration), products: products.clone(), ..plan }
         });
         let arrivals = arrivals::schedule(load, holds, seed);
@@ -196,11 +197,11 @@ impl Cell {
         let patient = Load { base, poll: None, wait: None, max_retries: None, ..*load };
         let race = patient.race(Self { policy: RetryPolicy::Fixed, ..self });
         let clients = (0..load.buyers).zip(products.iter().cycle());
-        Ok(clients.map(|(buyer, it)| Plan::new(buyer, race.lock, race.order(it))).collect())
+        Ok(clients.map(|(buyer, it)| Plan::new(buyer, race.order(it))).collect())
     }
 
     fn cpu_times(self, lab: &Lab, processes: Option<&WorkerPool>) -> CpuTimes {
-        let row = self.lock.row();
+        let row = self.lock.definition();
         let processes = processes.map_or(Some(Duration::ZERO), WorkerPool::cpu);
         let here = cpu::here().zip(processes).map(|(here, processes)| here + processes);
         let mut backends = vec![row.backend];
@@ -219,7 +220,7 @@ impl Cell {
         [here, servers]: CpuTimes,
     ) -> Sample {
         let sold: i64 = states.iter().map(|it| it.tally.sold).sum();
-        let worst = states.iter().max_by_key(|it| it.did());
+        let worst = states.iter().max_by_key(|it| it.outcome());
         // A client that arrives buys once, so it has no share of the units.
         let buyers = if load.rate.is_some() { 0 } else { load.buyers };
         let began_ns = entries.iter().map(|entry| entry.began_ns).min().unwrap_or_default();
@@ -266,7 +267,7 @@ impl Cell {
             ttl_violated: entries.iter().filter(|entry| entry.ttl_violated).count(),
             undecided: undecided.clone().count(),
             error: undecided.filter_map(|entry| entry.error.clone()).next(),
-            did: worst.and_then(FinalState::did),
+            outcome: worst.and_then(FinalState::outcome),
             ok: states.iter().all(|it| it.verdict.ok),
             gaps: states.iter().flat_map(|it| it.verdict.gaps.clone()).collect(),
             audit: worst.map(FinalState::audit).unwrap_or_default(),

@@ -81,7 +81,7 @@ pub fn table(axis: Axis, ranking: &Ranking<'_>) -> Table {
 fn p99_with_range(Point { p99_ms, run_p99s_ms: runs, .. }: &Point) -> String {
     match runs.count {
         1 => short(*p99_ms),
-        _ => format!("{} ({} to {})", short(*p99_ms), short(runs.least), short(runs.most)),
+        _ => format!("{} ({} to {})", short(*p99_ms), short(runs.min), short(runs.max)),
     }
 }
 

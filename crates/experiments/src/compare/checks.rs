@@ -14,10 +14,10 @@ use crate::harness::expected_result::{
 };
 use locklab_locks::{duration, wait::RetryPolicy};
 use locklab_report::Part;
-use locklab_shop::strategy_key::StrategyKey;
+use locklab_shop::strategy::StrategyId;
 
 /// What a strategy promises under this load, if it is measured with these retry policies.
-pub fn guarantee(lock: StrategyKey, load: &Load, policies: &[RetryPolicy]) -> Guarantee {
+pub fn guarantee(lock: StrategyId, load: &Load, policies: &[RetryPolicy]) -> Guarantee {
     let policy = match most_demanding_policy(policies.iter().copied(), load.processes) {
         // Clients loop. If they outlast a lease, the effect is that of a retry.
         RetryPolicy::None if load.duration > load.ttl => RetryPolicy::Fixed,
@@ -44,7 +44,7 @@ pub fn expired_hold(samples: &[&Sample]) -> Option<Duration> {
 
 /// Judges the runs of a sweep. Loads with another guarantee, such as work that outlasts the TTL,
 /// get a check of their own.
-pub fn judge_loads(part: &mut Part, lock: StrategyKey, loads: &[Load], samples: &[&Sample]) {
+pub fn judge_loads(part: &mut Part, lock: StrategyId, loads: &[Load], samples: &[&Sample]) {
     let policies: Vec<RetryPolicy> = samples.iter().map(|it| it.cell.policy).collect();
     let promised = |load: &Load| guarantee(lock, load, &policies);
     for alike in loads.chunk_by(|one, other| promised(one) == promised(other)) {
@@ -56,13 +56,13 @@ pub fn judge_loads(part: &mut Part, lock: StrategyKey, loads: &[Load], samples: 
     }
 }
 
-pub fn judge(part: &mut Part, lock: StrategyKey, load: &Load, samples: &[&Sample]) {
-    samples.iter().for_each(|it| part.did(lock.row().name, it.did));
+pub fn judge(part: &mut Part, lock: StrategyId, load: &Load, samples: &[&Sample]) {
+    samples.iter().for_each(|it| part.record_outcome(lock.name(), it.outcome));
     let policies: Vec<RetryPolicy> = samples.iter().map(|it| it.cell.policy).collect();
     let expired_hold = expired_hold(samples);
     let listed =
         guarantee(lock, &Load { work: expired_hold.unwrap_or(load.work), ..*load }, &policies);
-    let guarantee = listed.in_benchmark(lock.row());
+    let guarantee = listed.in_benchmark(lock.definition());
     let claim = guarantee.claim();
     let sold: i64 = samples.iter().map(|it| it.sold).sum();
     let lost: i64 = samples.iter().map(|it| it.lost_updates).sum();
@@ -108,7 +108,9 @@ pub fn judge(part: &mut Part, lock: StrategyKey, load: &Load, samples: &[&Sample
         _ if no_contention.is_some() && is_clean => {
             part.unknown(claim, no_contention.unwrap_or_default());
         }
-        _ if is_untested && is_clean && lock.is_custom() => part.unknown(claim, observed),
+        _ if is_untested && is_clean && lock.definition().is_custom => {
+            part.unknown(claim, observed)
+        }
         Guarantee::ExactWithinTtl if !is_clean && is_explained_by_expiry => {
             part.check(claim, format!("{observed}. {EXPIRED}"), false);
         }
@@ -137,7 +139,7 @@ mod tests {
         let [work, ttl, short, long] = [3_000, 2_000, 500, 2_500].map(Duration::from_millis);
         let promised = |duration, policies: &[RetryPolicy]| {
             let load = Load { duration, work, ttl, ..Load::EXAMPLE };
-            guarantee(StrategyId::Safe.into(), &load, policies)
+            guarantee(StrategyId::Safe, &load, policies)
         };
         assert_eq!(promised(short, &[RetryPolicy::None]), Guarantee::ExactWithinTtl);
         assert_eq!(

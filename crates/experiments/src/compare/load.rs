@@ -9,7 +9,7 @@ use locklab_locks::{
     wait::{RetryOptions, RetryPolicy},
 };
 use locklab_report::summary::short;
-use locklab_shop::{measure::clock::millis, stock::STOCK_MAX, strategy_key::StrategyKey};
+use locklab_shop::{measure::clock::millis, stock::STOCK_MAX, strategy::StrategyId};
 
 /// The shortest and the longest time for which an arriving client waits. The longest is the default
 /// of the HTTP API.
@@ -17,7 +17,7 @@ const ARRIVAL_WAITS: [Duration; 2] = [Duration::from_secs(2), Duration::from_sec
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct Cell {
-    pub lock: StrategyKey,
+    pub lock: StrategyId,
     #[serde(rename = "retry")]
     pub policy: RetryPolicy,
 }

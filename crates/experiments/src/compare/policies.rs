@@ -8,8 +8,7 @@ use locklab_cli::{CompareArgs, Config, each_once};
 use locklab_locks::{duration, wait::RetryPolicy};
 use locklab_shop::{
     product::Product,
-    strategy::{Expected, server::Backend},
-    strategy_key::StrategyKey,
+    strategy::{Expected, StrategyId, server::Backend},
 };
 
 /// How often redis-py, Symfony and Spring Integration poll.
@@ -19,8 +18,8 @@ const POLL: Duration = Duration::from_millis(100);
 /// no strategy of the run polls.
 pub fn poll(args: &CompareArgs, config: &Config) -> Option<Duration> {
     let options = &config.compare;
-    let polls = |lock: StrategyKey| match options.has_retry {
-        true => args.retry.contains(&RetryPolicy::Fixed) && lock.row().heeds_retry(),
+    let polls = |lock: StrategyId| match options.has_retry {
+        true => args.retry.contains(&RetryPolicy::Fixed) && lock.definition().uses_retry_policy(),
         false => is_redis_lock(lock),
     };
     let is_default = !options.rates.is_empty() && !options.has_base;
@@ -28,13 +27,13 @@ pub fn poll(args: &CompareArgs, config: &Config) -> Option<Duration> {
 }
 
 /// The policies of `--retry`. One is enough for a strategy that ignores them.
-pub fn listed(args: &CompareArgs, lock: StrategyKey) -> Vec<RetryPolicy> {
-    let count = if lock.row().heeds_retry() { usize::MAX } else { 1 };
+pub fn listed(args: &CompareArgs, lock: StrategyId) -> Vec<RetryPolicy> {
+    let count = if lock.definition().uses_retry_policy() { usize::MAX } else { 1 };
     each_once(&args.retry).into_iter().take(count).collect()
 }
 
 /// The policy of a sweep without `--retry`: the way in which most clients of this lock wait.
-pub async fn usual(harness: &Harness, lock: StrategyKey) -> RetryPolicy {
+pub async fn usual(harness: &Harness, lock: StrategyId) -> RetryPolicy {
     let options = &harness.config.compare;
     if options.has_base || !options.rates.is_empty() && is_redis_lock(lock) {
         return RetryPolicy::Fixed;
@@ -63,10 +62,10 @@ pub fn note(cells: &[Cell], load: &Load) -> Option<String> {
     ))
 }
 
-fn is_redis_lock(lock: StrategyKey) -> bool {
-    let row = lock.row();
+fn is_redis_lock(lock: StrategyId) -> bool {
+    let row = lock.definition();
     row.has_lock()
         && matches!(row.backend, Backend::Redis | Backend::Redlock)
         && row.expected != Expected::ExactOnOneServer
-        && lock.own_backend().is_none()
+        && lock.definition().own_backend.is_none()
 }

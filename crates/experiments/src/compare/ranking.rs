@@ -35,8 +35,8 @@ impl Series {
     ) -> Vec<Self> {
         let series = |&cell: &Cell| {
             let has_siblings = cells.iter().any(|it| it.lock == cell.lock && *it != cell);
-            let retry = cell.lock.row().heeds_retry().then(|| cell.policy.name());
-            let strategy = cell.lock.row().name;
+            let retry = cell.lock.definition().uses_retry_policy().then(|| cell.policy.name());
+            let strategy = cell.lock.name();
             let point = |load: &Load| {
                 let runs =
                     samples.iter().filter(|it| it.load == *load && it.is_of(strategy, retry));
@@ -78,7 +78,7 @@ impl Series {
         self.highest().zip(other.highest()).is_some_and(|(own, other)| {
             own.load.rate.is_none()
                 && own.load == other.load
-                && own.throughput.most >= other.throughput.least
+                && own.throughput.max >= other.throughput.min
         })
     }
 }
@@ -86,11 +86,11 @@ impl Series {
 /// What went wrong in a strategy's runs, or else whether it can oversell.
 fn warning(cell: Cell, loads: &[Load], samples: &[Sample]) -> Option<&'static str> {
     let own = samples.iter().filter(|it| it.cell.lock == cell.lock);
-    let failure = own.filter_map(|it| it.did).max().filter(|outcome| !outcome.is_right());
+    let failure = own.filter_map(|it| it.outcome).max().filter(|outcome| !outcome.is_right());
     let expires = |load: &Load| {
         load.tail.is_some_and(|tail| checks::oversells_with(tail.longest, cell, load))
     };
-    let is_unsafe = !cell.lock.row().is_safe_on_many() || loads.iter().any(expires);
+    let is_unsafe = !cell.lock.definition().is_safe_on_many() || loads.iter().any(expires);
     failure.map(LockOutcome::words).or(is_unsafe.then_some("unsafe"))
 }
 
@@ -167,7 +167,7 @@ fn first_of_each_strategy<'a>(all: impl Iterator<Item = &'a Series>) -> Vec<&'a 
 fn is_tied(first: &Series, rival: &Series) -> bool {
     let points = first.highest().zip(rival.highest()).filter(|(one, other)| one.load == other.load);
     let is_close = points.is_some_and(|(best, point)| {
-        let is_as_fast = point.run_p99s_ms.least <= best.run_p99s_ms.most
+        let is_as_fast = point.run_p99s_ms.min <= best.run_p99s_ms.max
             && point.turns_clients_away() == best.turns_clients_away();
         match best.load.rate {
             _ if best.throughput.count == 1 || point.throughput.count == 1 => true,

@@ -126,7 +126,7 @@ pub fn side_by_side(
     }
     let best = Vec::from_iter(best.into_iter().map(|(of, _)| of));
     for (family, group) in [(Family::Lock, "locks"), (Family::LockFree, "data store only")] {
-        let own = best.iter().filter(|of| of.cell.lock.row().family == family);
+        let own = best.iter().filter(|of| of.cell.lock.definition().family() == family);
         let waits_ms =
             |of: &CellSamples<'_>| of.samples.iter().flat_map(|it| it.waits_ms.clone()).collect();
         let group_of = |of: &CellSamples<'_>| match of.failed() {
@@ -160,7 +160,7 @@ pub fn answer(ranking: &Ranking<'_>) -> Option<String> {
     };
     let Verdict { first, tied, .. } = ranking.verdict()?;
     let best = first.highest()?;
-    if best.throughput.most == 0.0 {
+    if best.throughput.max == 0.0 {
         let reason = "no sale completed within --duration. Unless the checks report errors, \
             raise --duration";
         return Some(format!("No winner: {reason}."));
@@ -208,12 +208,12 @@ struct CellSamples<'a> {
 
 impl CellSamples<'_> {
     fn lock(&self) -> &'static str {
-        self.cell.lock.row().name
+        self.cell.lock.name()
     }
 
     /// The retry policy, if that makes a difference.
     fn retry(&self) -> Option<&'static str> {
-        self.cell.lock.row().heeds_retry().then(|| self.cell.policy.name())
+        self.cell.lock.definition().uses_retry_policy().then(|| self.cell.policy.name())
     }
 
     /// The strategy, with the retry policy if that makes a difference.

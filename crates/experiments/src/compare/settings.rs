@@ -64,7 +64,9 @@ pub fn table(
 
 /// The size of the SQL pools, and the waiter limit. Each is empty if it plays no part.
 fn pool_cells(config: &Config, cells: &[Cell]) -> [String; 2] {
-    let backends = cells.iter().flat_map(|it| [it.lock.row().backend, it.lock.row().store.into()]);
+    let backends = cells
+        .iter()
+        .flat_map(|it| [it.lock.definition().backend, it.lock.definition().store.into()]);
     let sizes = backends.filter_map(|backend| match backend {
         Backend::Postgres => Some((backend, config.databases.postgres_pool_size)),
         Backend::MySql => Some((backend, config.databases.mysql_pool_size)),

@@ -66,13 +66,13 @@ impl Point {
         let work_ms = millis(load.work);
         let lag_mean_ms = median(&|it| it.traffic.generator_lag.map_or(0.0, |it| it.mean_ms));
         let fast_overhead_ms = median(&|it| sample::quantile(&it.traffic.hold_overheads_ms, 0.1));
-        let fast_hold_s = match cell.lock.has_waiters() {
+        let fast_hold_s = match cell.lock.definition().has_waiters() {
             true => (work_ms + (fast_overhead_ms - WAKEUPS * lag_mean_ms).max(0.0)) / 1e3,
             false => f64::NAN,
         };
         let held_share = |rate: f64| rate * fast_hold_s / f64::from(load.products);
-        let row = cell.lock.row();
-        let is_optimistic = row.heeds_retry() && !cell.lock.has_waiters();
+        let row = cell.lock.definition();
+        let is_optimistic = row.uses_retry_policy() && !cell.lock.definition().has_waiters();
         let mean_overhead_ms = match cell.lock == StrategyId::Queue {
             // Its holds overlap, because each lasts until the client has its result.
             true => 0.0,
@@ -80,7 +80,8 @@ impl Point {
         };
         let mean_hold_s = (work_ms + mean_overhead_ms.max(0.0)) / 1e3;
         // Of optimistic attempts that overlap, only one can sell.
-        let takes_turns = cell.lock.has_waiters() || is_optimistic && !cell.lock.is_custom();
+        let takes_turns = cell.lock.definition().has_waiters()
+            || is_optimistic && !cell.lock.definition().is_custom;
         let rate = load.rate.filter(|_| takes_turns).unwrap_or(f64::NAN);
         let is_woken = matches!(cell.policy, RetryPolicy::Notify | RetryPolicy::Fifo);
         let pools = runs[0].traffic.usage.pool_waiters.keys();
@@ -103,7 +104,7 @@ impl Point {
             lag_mean_ms,
             work_ms,
             lag_p99_ms: lags().map(|it| it.p99_ms).fold(0.0, f64::max),
-            latency_p99_ms: run_p99s_ms.most,
+            latency_p99_ms: run_p99s_ms.max,
             reached_max_in_flight: lags().any(|it| it.reached_max_in_flight),
             has_errors: runs.iter().any(|it| it.undecided > 0),
         };

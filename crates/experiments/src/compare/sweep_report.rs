@@ -66,7 +66,7 @@ fn holds_notes(holds: &Holds, cells: &[Cell], load: &Load, samples: &[Sample]) -
     let mut unharmed = Vec::new();
     let ttl = duration::format(load.ttl);
     for lock in each_once(&Vec::from_iter(expiring.map(|it| it.lock))) {
-        let name = format!("`{}`", lock.row().name);
+        let name = format!("`{}`", lock.name());
         let own = Vec::from_iter(samples.iter().filter(|it| it.cell.lock == lock));
         match checks::expired_hold(&own).map(duration::format) {
             Some(hold) => notes.push(format!(
@@ -174,8 +174,8 @@ fn chart(
             None => series.strategy.to_owned(),
         };
         let points = series.points.iter().flat_map(|point| {
-            let (value, Summary { least, most, .. }) = figure(point);
-            [least, value, most].map(|it| (axis.value(&point.load), it))
+            let (value, Summary { min, max, .. }) = figure(point);
+            [min, value, max].map(|it| (axis.value(&point.load), it))
         });
         Curve { name, points: points.collect() }
     };

@@ -11,7 +11,7 @@ use super::{
 };
 use crate::harness::race::worker_process::Purchases;
 use locklab_report::RunEntry;
-use locklab_shop::{measure::clock::millis, strategy_key::StrategyKey};
+use locklab_shop::{measure::clock::millis, strategy::StrategyId};
 
 #[derive(Debug, Default, Serialize)]
 pub struct Traffic {
@@ -43,7 +43,7 @@ pub struct Traffic {
 
 impl Traffic {
     pub fn new(
-        lock: StrategyKey,
+        lock: StrategyId,
         load: &Load,
         (arrivals, purchases): (&[Arrival], &Purchases),
         usage: Usage,
@@ -67,14 +67,14 @@ impl Traffic {
             latencies_ms,
             works_ms,
             hold_overheads_ms,
-            lock_idle_share: if lock.has_waiters() {
+            lock_idle_share: if lock.definition().has_waiters() {
                 idle_share(entries, spans_ns)
             } else {
                 f64::NAN
             },
             turned_away: entries.iter().filter(|it| !it.success).count(),
             retries: entries.iter().map(|it| u64::from(it.retries)).sum(),
-            contended: lock.has_waiters().then_some(*contended),
+            contended: lock.definition().has_waiters().then_some(*contended),
             usage,
             generator_lag,
         }

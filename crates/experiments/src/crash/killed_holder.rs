@@ -23,7 +23,10 @@ use locklab_report::{
     Part, Picture, RunEntry, counted,
     timeline::{EXPIRY, Lane, Mark, Shade},
 };
-use locklab_shop::{order::Order, strategy::Family, strategy_key::StrategyKey};
+use locklab_shop::{
+    order::Order,
+    strategy::{Family, StrategyId},
+};
 
 /// Units on sale when the holder is killed.
 const UNITS: u64 = 5;
@@ -35,18 +38,14 @@ const BASE: Duration = Duration::from_millis(10);
 pub async fn kill(
     harness: &Harness,
     ttl: Duration,
-    lock: StrategyKey,
+    lock: StrategyId,
     run: u32,
     part: &mut Part,
 ) -> Result<Option<f64>, ScenarioError> {
     let product = harness.create_product("crash", lock, UNITS).await?;
     let plan = |buyer, wait| {
         let retry = holder_process::fixed_retry(BASE, wait);
-        Plan::new(
-            buyer,
-            lock,
-            Order { ttl, patience: retry, ..Order::of(lock.stand_in(), product.clone()) },
-        )
+        Plan::new(buyer, Order { ttl, patience: retry, ..Order::of(lock, product.clone()) })
     };
     let step = holder_process::first_supported_step(lock, &[Step::BeforeWrite, Step::Take])
         .unwrap_or(Step::Write);
@@ -82,7 +81,7 @@ pub async fn kill(
     if run == 1 {
         part.pictures.extend(killed.picture());
     }
-    let name = lock.row().name;
+    let name = lock.name();
     let buyers = killed.buyers();
     let conditions = json!({ "run": run, "lock": name, "killed_ns": killed_ns, "buyers": buyers });
     killed.final_state.show(part, conditions);
@@ -96,7 +95,7 @@ const NEXT_BUYER: &str = "next buyer";
 
 /// A holder that was killed, and the buyers who came before and after.
 struct Killed {
-    lock: StrategyKey,
+    lock: StrategyId,
     ttl: Duration,
     victim_id: String,
     /// When the holder was started, in nanoseconds by the machine's clock.
@@ -167,7 +166,7 @@ impl Killed {
         let observed = format!("{confirmed} confirmed. {}", final_state.numbers());
         let is_ok = final_state.verdict.ok;
         let sold = final_state.tally.sold - successes as i64;
-        if self.lock.row().steps.contains(&Step::Enqueue) {
+        if self.lock.definition().steps.contains(&Step::Enqueue) {
             // The ticket of the dead holder is still in the queue, and may be served.
             let claim = "the killed buyer's order is processed at most once";
             part.check(claim, observed, is_ok && (0..=1).contains(&sold));
@@ -209,7 +208,9 @@ impl Killed {
         // when the holder last read.
         let freed_ns = match ReleasedBy::of(self.lock) {
             ReleasedBy::Connection => Some(killed_ns),
-            ReleasedBy::Session if self.lock.row().family == Family::Lock => Some(acquired_ns),
+            ReleasedBy::Session if self.lock.definition().family() == Family::Lock => {
+                Some(acquired_ns)
+            }
             _ => None,
         };
         for lane in timeline.lanes.iter_mut().filter(|lane| lane.name == KILLED_BUYER) {

@@ -17,7 +17,10 @@ use crate::{
 use locklab_cli::CrashArgs;
 use locklab_locks::wait::RetryOptions;
 use locklab_report::{Part, Picture, Run, RunEntry};
-use locklab_shop::{order::Order, strategy::Expected, strategy_key::StrategyKey};
+use locklab_shop::{
+    order::Order,
+    strategy::{Expected, StrategyId},
+};
 
 /// How much later than the holder the next buyer comes.
 const ARRIVAL_DELAY: Duration = Duration::from_millis(100);
@@ -29,8 +32,8 @@ async fn run_buyers(
 ) -> Result<(Vec<RunEntry>, FinalState), ScenarioError> {
     let product = harness.create_product(race.scenario, race.lock, race.units).await?;
     let retry = RetryOptions::default();
-    let holder = Plan::new(0, race.lock, Order { patience: retry, ..race.order(&product) });
-    let next = Plan { after: ARRIVAL_DELAY, ..Plan::new(1, race.lock, race.order(&product)) };
+    let holder = Plan::new(0, Order { patience: retry, ..race.order(&product) });
+    let next = Plan { after: ARRIVAL_DELAY, ..Plan::new(1, race.order(&product)) };
     let entries = race::run(harness, vec![holder, next], race.processes).await?.entries;
     let final_state = FinalState::of(&harness.lab, &product, race.lock).await?;
     Ok((entries, final_state))
@@ -45,7 +48,7 @@ fn names(entries: &[RunEntry]) -> BTreeMap<&str, &'static str> {
 pub async fn run_ttl_edge(
     harness: &Harness,
     args: &CrashArgs,
-    lock: StrategyKey,
+    lock: StrategyId,
     part: &mut Part,
 ) -> Vec<Run> {
     let CrashArgs { ttl, work, .. } = *args;
@@ -69,9 +72,9 @@ pub async fn run_ttl_edge(
     let mut runs = Vec::new();
     for number in 1..=args.run.runs {
         // The two processes are not synchronized, so a race may lack the overlap.
-        let met = run_until_conclusive(&race, guarantee, async |races| {
+        let result = run_until_conclusive(&race, guarantee, async |races| {
             let (entries, final_state) = run_buyers(harness, &race).await?;
-            let name = lock.row().name;
+            let name = lock.name();
             let buyers = names(&entries);
             let conditions =
                 json!({ "run": number, "race": races, "lock": name, "buyers": buyers });
@@ -79,8 +82,8 @@ pub async fn run_ttl_edge(
             // The second buyer starts while the first has the lock.
             Ok((entries, true, final_state))
         });
-        let Some(met) = harness.until_stopped(met).await else { break };
-        let Some((races, entries, _, final_state)) = part.known(met) else { continue };
+        let Some(result) = harness.until_stopped(result).await else { break };
+        let Some((races, entries, _, final_state)) = part.known(result) else { continue };
         if runs.is_empty() {
             let buyers = names(&entries);
             let name = |id: &str| buyers.get(id).copied().map(str::to_owned);
@@ -105,7 +108,7 @@ pub async fn run_ttl_edge(
     let observed = format!("the first buyer {ends}. {expired}");
     if guarantee == Guarantee::Oversell && ReleasedBy::of(lock) == ReleasedBy::Ttl {
         part.check("the first buyer keeps working after its lock expires", observed, late == all);
-    } else if lock.row().expected == Expected::ExactAlways && work > ttl {
+    } else if lock.definition().expected == Expected::ExactAlways && work > ttl {
         let is_refused = holders().all(|entry| !entry.success || !entry.ttl_violated);
         part.check(
             "a buyer whose lock has expired cannot complete its purchase",

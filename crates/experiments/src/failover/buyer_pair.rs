@@ -25,7 +25,6 @@ use locklab_shop::{
     outcome::Outcome,
     product::Product,
     strategy::{Family, StrategyId, server::Backend},
-    strategy_key::StrategyKey,
 };
 
 /// The TTL of a lease that must outlive the failover.
@@ -43,7 +42,7 @@ pub struct Pair {
     pub product: Product,
     /// The first buyer's order: one unit.
     pub order: Order,
-    lock: StrategyKey,
+    lock: StrategyId,
     monitor: StallMonitor,
 }
 
@@ -59,7 +58,7 @@ impl Pair {
         let configs = urls.map(|url| {
             // Of two servers of one kind, the first is used.
             let stock = (Backend::Postgres, context.postgres.url());
-            let servers = [(lock.row().backend, url.to_owned()), stock];
+            let servers = [(lock.definition().backend, url.to_owned()), stock];
             let mut config = context.config.with_servers(&servers).keeping(HISTORY);
             config.stock = 0;
             configure(&mut config);
@@ -68,14 +67,14 @@ impl Pair {
         let open = configs.iter().map(Lab::open);
         let labs = try_join_all(open).await?;
         record_versions(&labs[0], context.servers).await;
-        let store_strategy = match lock.row().family {
+        let store_strategy = match lock.definition().family() {
             Family::Lock => StrategyId::PostgresRow,
             Family::LockFree => lock,
         };
-        let product = product("failover", lock.into())?;
-        let elsewhere = Some(store_strategy.row().store);
-        let order = Order { ttl: TTL, elsewhere, ..Order::of(lock, product.clone()) };
-        let pair = Self { labs, product, order, lock: lock.into(), monitor: StallMonitor::start() };
+        let product = product("failover", lock)?;
+        let store_override = Some(store_strategy.definition().store);
+        let order = Order { ttl: TTL, store_override, ..Order::of(lock, product.clone()) };
+        let pair = Self { labs, product, order, lock, monitor: StallMonitor::start() };
         for buyer in 0..pair.labs.len() {
             pair.until_ready(buyer).await?;
         }
@@ -86,9 +85,8 @@ impl Pair {
     /// Waits until the lab of a buyer has its lock and its stock.
     pub async fn until_ready(&self, buyer: usize) -> Result<(), ScenarioError> {
         let backends = self.labs[buyer].backends();
-        let lock = self.lock.row();
         until("the lock backend is available", async || {
-            backends.unavailable_reason(lock).is_none()
+            backends.unavailable_reason(self.lock).is_none()
         })
         .await?;
         self.until_read(buyer).await

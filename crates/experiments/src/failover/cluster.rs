@@ -100,7 +100,7 @@ async fn run_buyers(
     let second = pair.second().await?;
     let (first, _) = first.end().await?;
     let conditions = json!({
-        "lock": StrategyId::Safe.row().name, "replicas_acked": acked, "replica_has_heard": is_replicated,
+        "lock": StrategyId::Safe.name(), "replicas_acked": acked, "replica_has_heard": is_replicated,
     });
     pair.summarize([first, second], roles, conditions).await
 }

@@ -71,7 +71,7 @@ pub async fn sale(context: &Context<'_>, part: &mut Part) -> Result<(), Scenario
     observed.check(part, claim, is_met);
     if is_met {
         // The ledger has lost one of the two sales.
-        part.did(StrategyId::PostgresRow.row().name, Some(LockOutcome::SoldTwice));
+        part.record_outcome(StrategyId::PostgresRow.name(), Some(LockOutcome::Oversold));
     }
     let claim = "with synchronous_standby_names, an unreplicated sale is never confirmed";
     waited.check(part, claim, waited.is_sold_once([Outcome::Unavailable, Outcome::Sold]));
@@ -105,7 +105,7 @@ async fn sell(
     postgres.fail_over().await?;
     let second = pair.second().await?;
     let conditions = json!({
-        "lock": lock.row().name, "synchronous": waits, "standby_cut_off": is_cut,
+        "lock": lock.name(), "synchronous": waits, "standby_cut_off": is_cut,
     });
     pair.summarize([first, second], postgres.roles, conditions).await
 }
@@ -145,6 +145,6 @@ async fn hold(
     let second = pair.second().await?;
     pair.until_ready(0).await?;
     let (first, _) = first.end().await?;
-    let conditions = json!({ "lock": lock.row().name, "stands_at": step.name() });
+    let conditions = json!({ "lock": lock.name(), "stands_at": step.name() });
     pair.summarize([first, second], postgres.roles, conditions).await
 }

@@ -30,7 +30,7 @@ pub async fn quorum(context: &Context<'_>, part: &mut Part) -> Result<(), Scenar
     let observed =
         join!(run_buyers(context, StrategyId::Etcd), run_buyers(context, StrategyId::Zookeeper));
     for (lock, observed) in [(StrategyId::Etcd, observed.0), (StrategyId::Zookeeper, observed.1)] {
-        let claim = format!("`{}` does not oversell", lock.row().name);
+        let claim = format!("`{}` does not oversell", lock.name());
         match observed {
             Ok(mut observed) => {
                 observed.check(part, claim, observed.final_state.is_exact(1));
@@ -44,7 +44,7 @@ pub async fn quorum(context: &Context<'_>, part: &mut Part) -> Result<(), Scenar
 
 /// The leader dies while the first buyer holds the lock.
 async fn run_buyers(context: &Context<'_>, lock: StrategyId) -> Result<TwoBuyerRun, ScenarioError> {
-    let backend = lock.row().backend;
+    let backend = lock.definition().backend;
     let (mut nodes, spec) = ensemble(backend).await?;
     let session = |config: &mut Config| config.zookeeper_session_timeout = SESSION_TIMEOUT;
     let pair = Pair::open(context, (lock, 1), [&spec; 2], &session).await?;
@@ -58,6 +58,6 @@ async fn run_buyers(context: &Context<'_>, lock: StrategyId) -> Result<TwoBuyerR
     roles.begin(leader(&nodes, backend).await?);
     let second = pair.second().await?;
     let (first, _) = first.end().await?;
-    let conditions = json!({ "lock": lock.row().name, "killed": "the leader" });
+    let conditions = json!({ "lock": lock.name(), "killed": "the leader" });
     pair.summarize([first, second], roles, conditions).await
 }

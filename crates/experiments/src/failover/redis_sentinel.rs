@@ -82,7 +82,7 @@ async fn run_buyers(
     let (first, ended) = first.end().await?;
     let answered = [ended.saturating_duration_since(killed), second_answered];
     let conditions = json!({
-        "lock": lock.row().name, "replicas_acked": acked, "replicas_cut_off": cut,
+        "lock": lock.name(), "replicas_acked": acked, "replicas_cut_off": cut,
         "replicas_lost": lost, "ttl_ms": ttl.as_millis() as u64,
         "answered_ms": answered.map(|it| it.as_millis() as u64),
     });
@@ -221,7 +221,7 @@ async fn token_rollback(context: &Context<'_>, part: &mut Part) -> Result<(), Sc
         ),
         is_met,
     );
-    final_state.show(part, json!({ "lock": lock.row().name, "grants_forgotten": LOST_GRANTS }));
+    final_state.show(part, json!({ "lock": lock.name(), "grants_forgotten": LOST_GRANTS }));
     Ok(())
 }
 
@@ -236,7 +236,7 @@ pub async fn sale(context: &Context<'_>, part: &mut Part) -> Result<(), Scenario
     observed.check(part, claim, is_met);
     if is_met {
         // The ledger has lost one of the two sales.
-        part.did(StrategyId::Atomic.row().name, Some(LockOutcome::SoldTwice));
+        part.record_outcome(StrategyId::Atomic.name(), Some(LockOutcome::Oversold));
     }
     let claim = "control: the sale was replicated, so the second buyer gets `sold_out`";
     replicated.check(part, claim, replicated.is_sold_once([Outcome::Sold, Outcome::SoldOut]));
@@ -258,6 +258,6 @@ async fn sell(context: &Context<'_>, cut: &[usize]) -> Result<TwoBuyerRun, Scena
     redis.until_replicated(&key("history"), cut).await?;
     redis.fail_over(&[]).await?;
     let second = pair.second().await?;
-    let conditions = json!({ "lock": lock.row().name, "replicas_cut_off": cut });
+    let conditions = json!({ "lock": lock.name(), "replicas_cut_off": cut });
     pair.summarize([first, second], redis.roles, conditions).await
 }

@@ -78,7 +78,7 @@ async fn run_buyers(
     until("the promoted replica is reachable", is_back).await?;
     let second = pair.second().await?;
     let (first, _) = first.end().await?;
-    let lock = StrategyId::Redlock.row().name;
+    let lock = StrategyId::Redlock.name();
     let conditions = json!({ "lock": lock, "restart_delay_ms": restart_delay.as_millis() as u64 });
     pair.summarize([first, second], roles, conditions).await
 }

@@ -106,7 +106,7 @@ async fn cut(context: &Context<'_>, guard: Guard) -> Result<SplitBrainRun, Scena
         dual_primary_time = replaced.elapsed().saturating_sub(second.work);
     }
     let conditions = json!({
-        "lock": StrategyId::Safe.row().name,
+        "lock": StrategyId::Safe.name(),
         "min_replicas_to_write": u8::from(guard != Guard::None),
         "min_replicas_max_lag_s": lag, "two_primaries_ms": dual_primary_time.as_millis() as u64,
     });

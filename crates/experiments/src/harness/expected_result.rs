@@ -2,11 +2,10 @@
 
 use super::race::{RACES_MAX, Race};
 use crate::{FinalState, ScenarioError};
-use locklab_locks::{mistake::Mistake, wait::RetryPolicy};
+use locklab_locks::wait::RetryPolicy;
 use locklab_report::{Check, CheckResult, LockOutcome, Part, Run, RunEntry, counted};
 use locklab_shop::{
-    stock::ledger::Tally,
-    strategy::{Expected, Strategy},
+    mistake::Mistake, registry::Definition, stock::ledger::Tally, strategy::Expected,
 };
 
 /// Why a run is inconclusive if a strategy that is known to oversell did not.
@@ -30,13 +29,13 @@ pub enum Guarantee {
 impl Guarantee {
     /// What the strategy of a race promises under its conditions.
     pub fn listed(race: &Race) -> Self {
-        if race.mistake.is_some_and(|mistake| !survives(race.lock.row(), mistake)) {
+        if race.mistake.is_some_and(|mistake| !survives(race.lock.definition(), mistake)) {
             return Self::Oversell;
         }
         // Buyers arrive after a lease has expired only if they retry, and not from one FIFO queue.
         let comes_late = race.patience.policy != RetryPolicy::None && !race.is_fifo_queued();
         let outlasts = race.work > race.ttl && comes_late;
-        match race.lock.row().expected {
+        match race.lock.definition().expected {
             Expected::Oversells => Self::Oversell,
             Expected::OversellsOrSticks | Expected::ExactWithinTtl if outlasts => Self::Oversell,
             Expected::OversellsOrSticks | Expected::ExactWithinTtl => Self::ExactWithinTtl,
@@ -52,7 +51,7 @@ impl Guarantee {
 
     /// What a benchmark demands. It demonstrates no failure, so only an unsafe baseline may
     /// oversell in it.
-    pub fn in_benchmark(self, strategy: &Strategy) -> Self {
+    pub fn in_benchmark(self, strategy: &Definition) -> Self {
         match self {
             Self::Oversell if strategy.is_safe_on_many() => Self::ExactWithinTtl,
             listed => listed,
@@ -79,7 +78,7 @@ impl Guarantee {
 }
 
 /// Whether the data store keeps the stock correct, as in the table of `docs/mistakes.md`.
-fn survives(strategy: &Strategy, mistake: Mistake) -> bool {
+fn survives(strategy: &Definition, mistake: Mistake) -> bool {
     let writes_with_old_token = matches!(mistake, Mistake::EarlyRelease | Mistake::GetThenSet);
     strategy.locks_rows() || (strategy.has_fencing_token() && writes_with_old_token)
 }
@@ -100,7 +99,7 @@ pub async fn run_until_conclusive(
         // Another race must not hide an inconsistency.
         let is_conclusive = race.has_stock_for_all()
             || guarantee.is_conclusive(&final_state.tally)
-            || final_state.did() == Some(LockOutcome::SoldWrongly);
+            || final_state.outcome() == Some(LockOutcome::Inconsistent);
         if is_conclusive && !lacks_contention || races == RACES_MAX {
             return Ok((races, entries, is_contended, final_state));
         }
@@ -116,10 +115,10 @@ pub fn require_test(part: &mut Part, race: &Race, is_contended: bool) {
         _ => "No purchase found the lock held, so the lock was not tested",
     };
     let is_pass = |check: &&mut Check| {
-        check.claim == Guarantee::Exact.claim() && check.met == CheckResult::Yes
+        check.claim == Guarantee::Exact.claim() && check.result == CheckResult::Passed
     };
     for check in part.checks.iter_mut().filter(is_pass) {
-        check.met = CheckResult::Unknown;
+        check.result = CheckResult::Inconclusive;
         check.seen += &format!(". {reason}. Raise --work or --concurrency");
     }
 }
@@ -230,10 +229,10 @@ pub fn judge(part: &mut Part, guarantee: Guarantee, race: &Race, runs: &[Run]) {
         }
         // The user may have asked for more than the lock promises.
         Guarantee::Exact if Guarantee::listed(race) == Guarantee::Oversell => {
-            let name = race.lock.row().name;
+            let name = race.lock.name();
             let hint = match race.mistake {
                 Some(mistake) => format!("Each purchase {}", mistake.description()),
-                None if race.lock.is_custom() => {
+                None if race.lock.definition().is_custom => {
                     format!("The guarantee that `{name}` declares does not cover these conditions")
                 }
                 None => format!("`{name}` is known to oversell under these conditions"),
@@ -288,7 +287,7 @@ mod tests {
         let retry = RetryOptions::default();
         Race {
             scenario,
-            lock: lock.into(),
+            lock,
             units: 1,
             buyers: 50,
             processes: 1,
@@ -301,21 +300,21 @@ mod tests {
 
     #[test]
     fn a_pass_needs_a_race_that_a_broken_lock_would_fail() {
-        for (name, processes, contended, met) in [
-            ("safe", 1, 1, CheckResult::Yes),
-            ("safe", 1, 0, CheckResult::Unknown),
-            ("optimistic", 1, 0, CheckResult::Unknown),
-            ("mutex", 1, 1, CheckResult::Yes),
-            ("mutex", 2, 1, CheckResult::Unknown),
-            ("none", 1, 0, CheckResult::Unknown),
-            ("atomic", 1, 0, CheckResult::Yes),
+        for (name, processes, contended, result) in [
+            ("safe", 1, 1, CheckResult::Passed),
+            ("safe", 1, 0, CheckResult::Inconclusive),
+            ("optimistic", 1, 0, CheckResult::Inconclusive),
+            ("mutex", 1, 1, CheckResult::Passed),
+            ("mutex", 2, 1, CheckResult::Inconclusive),
+            ("none", 1, 0, CheckResult::Inconclusive),
+            ("atomic", 1, 0, CheckResult::Passed),
         ] {
             let race = Race { lock: name.parse().unwrap(), processes, ..race() };
             let mut part = Part::new(name);
             part.check(Guarantee::Exact.claim(), "nothing was oversold", true);
             let purchases = Purchases { contended, ..Purchases::default() };
             require_test(&mut part, &race, race.is_contended(&purchases));
-            assert_eq!(part.checks[0].met, met, "{name} {processes} {contended}");
+            assert_eq!(part.checks[0].result, result, "{name} {processes} {contended}");
         }
     }
 
@@ -336,7 +335,7 @@ mod tests {
         ] {
             let lock: StrategyId = name.parse().unwrap();
             let promises = [&race(), &spread, &late]
-                .map(|race| Guarantee::listed(&Race { lock: lock.into(), ..race.clone() }));
+                .map(|race| Guarantee::listed(&Race { lock, ..race.clone() }));
             assert_eq!(promises, [in_calm, when_spread, when_late], "{name}");
         }
         // Without retries, or in a FIFO queue, no buyer arrives after the lease has expired.
@@ -373,58 +372,74 @@ mod tests {
         Run::new("none", &tally, json!({ "ok": ok }), Vec::new())
     }
 
-    fn met(guarantee: Guarantee, race: &Race, runs: &[Run]) -> CheckResult {
+    fn result(guarantee: Guarantee, race: &Race, runs: &[Run]) -> CheckResult {
         let mut part = Part::new("a race");
         judge(&mut part, guarantee, race, runs);
-        part.checks.iter().map(|check| check.met).max().unwrap()
+        part.checks.iter().map(|check| check.result).max().unwrap()
     }
 
     #[test]
     fn correctness_needs_every_run_and_oversell_needs_one() {
         let at = race();
         for guarantee in [Guarantee::Exact, Guarantee::ExactWithinTtl] {
-            let met = |runs: &[Run]| met(guarantee, &at, runs);
-            assert_eq!(met(&[run(1, true), run(1, true)]), CheckResult::Yes);
-            assert_eq!(met(&[run(1, true), run(0, true)]), CheckResult::Unknown);
-            assert_eq!(met(&[run(2, false), run(0, true)]), CheckResult::No);
-            assert_eq!(met(&[run(1, true), run(2, false)]), CheckResult::No);
+            let result = |runs: &[Run]| result(guarantee, &at, runs);
+            assert_eq!(result(&[run(1, true), run(1, true)]), CheckResult::Passed);
+            assert_eq!(result(&[run(1, true), run(0, true)]), CheckResult::Inconclusive);
+            assert_eq!(result(&[run(2, false), run(0, true)]), CheckResult::Failed);
+            assert_eq!(result(&[run(1, true), run(2, false)]), CheckResult::Failed);
         }
         assert_eq!(
-            met(Guarantee::Exact, &at, &[run(1, false)]),
-            CheckResult::No,
+            result(Guarantee::Exact, &at, &[run(1, false)]),
+            CheckResult::Failed,
             "an update was lost"
         );
         assert_eq!(
-            met(Guarantee::Exact, &at, &[run(0, true)]),
-            CheckResult::Unknown,
+            result(Guarantee::Exact, &at, &[run(0, true)]),
+            CheckResult::Inconclusive,
             "nothing was sold"
         );
-        assert_eq!(met(Guarantee::Oversell, &at, &[run(1, true), run(2, false)]), CheckResult::Yes);
-        assert_eq!(met(Guarantee::Oversell, &at, &[run(1, true)]), CheckResult::No, "not caught");
         assert_eq!(
-            met(Guarantee::Oversell, &at, &[run(2, true)]),
-            CheckResult::No,
+            result(Guarantee::Oversell, &at, &[run(1, true), run(2, false)]),
+            CheckResult::Passed
+        );
+        assert_eq!(
+            result(Guarantee::Oversell, &at, &[run(1, true)]),
+            CheckResult::Failed,
+            "not caught"
+        );
+        assert_eq!(
+            result(Guarantee::Oversell, &at, &[run(2, true)]),
+            CheckResult::Failed,
             "the audit missed it"
         );
         // With a FIFO queue, a lock's defects cannot show.
         for guarantee in [Guarantee::Exact, Guarantee::ExactWithinTtl, Guarantee::Oversell] {
-            assert_eq!(met(guarantee, &in_line(&at), &[run(1, true)]), CheckResult::Unknown);
+            assert_eq!(
+                result(guarantee, &in_line(&at), &[run(1, true)]),
+                CheckResult::Inconclusive
+            );
         }
-        assert_eq!(met(Guarantee::Oversell, &in_line(&at), &[run(2, false)]), CheckResult::Yes);
+        assert_eq!(
+            result(Guarantee::Oversell, &in_line(&at), &[run(2, false)]),
+            CheckResult::Passed
+        );
         // Nor can a single buyer show it.
         let alone = Race { buyers: 1, ..race() };
-        assert_eq!(met(Guarantee::Exact, &alone, &[run(1, true)]), CheckResult::Unknown);
-        assert_eq!(met(Guarantee::Exact, &alone, &[run(1, false)]), CheckResult::No);
+        assert_eq!(result(Guarantee::Exact, &alone, &[run(1, true)]), CheckResult::Inconclusive);
+        assert_eq!(result(Guarantee::Exact, &alone, &[run(1, false)]), CheckResult::Failed);
         let enough = Race { units: 50, ..at };
-        assert_eq!(met(Guarantee::Oversell, &enough, &[run(1, true)]), CheckResult::Unknown);
+        assert_eq!(
+            result(Guarantee::Oversell, &enough, &[run(1, true)]),
+            CheckResult::Inconclusive
+        );
     }
 
     #[test]
     fn unsafe_strategy_without_an_oversell_is_unknown() {
-        let unlocked = Race { lock: StrategyId::None.into(), ..race() };
-        let met = |run| met(Guarantee::Oversell, &unlocked, &[run]);
-        assert_eq!(met(run(1, true)), CheckResult::Unknown);
-        assert_eq!(met(run(2, true)), CheckResult::No, "the audit missed it");
+        let unlocked = Race { lock: StrategyId::None, ..race() };
+        let result = |run| result(Guarantee::Oversell, &unlocked, &[run]);
+        assert_eq!(result(run(1, true)), CheckResult::Inconclusive);
+        assert_eq!(result(run(2, true)), CheckResult::Failed, "the audit missed it");
     }
 
     #[test]
@@ -441,10 +456,10 @@ mod tests {
 
     #[test]
     fn race_without_a_sale_does_not_advise_more_work() {
-        let unlocked = Race { lock: StrategyId::None.into(), ..race() };
+        let unlocked = Race { lock: StrategyId::None, ..race() };
         let mut part = Part::new("a race");
         judge(&mut part, Guarantee::Oversell, &unlocked, &[run(0, true)]);
-        assert_eq!(part.checks[0].met, CheckResult::Unknown);
+        assert_eq!(part.checks[0].result, CheckResult::Inconclusive);
         assert!(part.checks[0].seen.ends_with(NO_SALE));
     }
 }

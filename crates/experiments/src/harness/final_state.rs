@@ -8,7 +8,7 @@ use crate::ScenarioError;
 use locklab_lab::Lab;
 use locklab_report::{LockOutcome, Part, Run, RunEntry, Timeline, numbers, timeline::from_history};
 use locklab_shop::{
-    audit::{Audit, Verdict},
+    audit::{Audit, AuditResult},
     history::{
         EventKind, Record,
         trace::{Trace, Traces},
@@ -16,27 +16,22 @@ use locklab_shop::{
     outcome::Outcome,
     product::Product,
     stock::ledger::Tally,
-    strategy::server::Store,
-    strategy_key::StrategyKey,
+    strategy::{StrategyId, server::Store},
 };
 
 pub struct FinalState {
     pub tally: Tally,
     pub history: Vec<Record>,
-    pub verdict: Verdict,
+    pub verdict: AuditResult,
     /// The number of records that the store has dropped.
     pub dropped: u64,
     product: Product,
-    lock: StrategyKey,
+    lock: StrategyId,
 }
 
 impl FinalState {
     /// Flushes this lab's records, then reads the store.
-    pub async fn of(
-        lab: &Lab,
-        product: &Product,
-        lock: StrategyKey,
-    ) -> Result<Self, ScenarioError> {
+    pub async fn of(lab: &Lab, product: &Product, lock: StrategyId) -> Result<Self, ScenarioError> {
         Self::of_all(std::slice::from_ref(lab), product, lock).await
     }
 
@@ -44,16 +39,16 @@ impl FinalState {
     pub async fn of_all(
         labs: &[Lab],
         product: &Product,
-        lock: StrategyKey,
+        lock: StrategyId,
     ) -> Result<Self, ScenarioError> {
-        Self::of_store(labs, product, lock, lock.row().store).await
+        Self::of_store(labs, product, lock, lock.definition().store).await
     }
 
     /// Reads a store other than the one that the lock's strategy normally uses.
     pub async fn of_store(
         labs: &[Lab],
         product: &Product,
-        lock: StrategyKey,
+        lock: StrategyId,
         store: Store,
     ) -> Result<Self, ScenarioError> {
         for lab in labs {
@@ -68,7 +63,7 @@ impl FinalState {
             None => None,
         };
         let evidence = evidence.ok_or_else(|| missing_product(product))?;
-        let verdict = Verdict::over(&evidence);
+        let verdict = AuditResult::over(&evidence);
         let dropped = evidence.recorded.saturating_sub(evidence.history.len() as u64);
         let tally = evidence.tally;
         let history = evidence.history;
@@ -85,7 +80,7 @@ impl FinalState {
     pub fn numbers(&self) -> String {
         let numbers = numbers(&self.tally, self.verdict.ok);
         match self.verdict.evidence.first() {
-            Some(cause) if self.did() == Some(LockOutcome::SoldWrongly) => {
+            Some(cause) if self.outcome() == Some(LockOutcome::Inconsistent) => {
                 format!("{numbers} ({cause})")
             }
             _ => numbers,
@@ -97,7 +92,7 @@ impl FinalState {
     }
 
     /// The lock's outcome; `None` if nothing was sold.
-    pub fn did(&self) -> Option<LockOutcome> {
+    pub fn outcome(&self) -> Option<LockOutcome> {
         let refused = EventKind::Fail { outcome: Outcome::Fenced };
         let mut events = self.history.iter().flat_map(|record| &record.events);
         LockOutcome::of(&self.tally, self.verdict.ok, events.any(|event| event.kind == refused))
@@ -105,7 +100,7 @@ impl FinalState {
 
     /// Adds the lock's outcome and the recorded evidence to a part.
     pub fn show(&self, part: &mut Part, conditions: impl Serialize) {
-        part.did(self.lock.row().name, self.did());
+        part.record_outcome(self.lock.name(), self.outcome());
         part.evidence.push(json!({
             "product_id": self.product.as_str(),
             "conditions": conditions,
@@ -115,7 +110,7 @@ impl FinalState {
     }
 
     pub fn run(&self, entries: Vec<RunEntry>) -> Run {
-        Run::new(self.lock.row().name, &self.tally, self.audit(), entries)
+        Run::new(self.lock.name(), &self.tally, self.audit(), entries)
     }
 
     /// A timeline with a lane for each order that had a lease; `None` if there was none. `name`

@@ -16,7 +16,7 @@ use locklab_locks::{
     wait::{RetryOptions, RetryPolicy},
 };
 use locklab_report::RunEntry;
-use locklab_shop::{measure::clock, strategy_key::StrategyKey};
+use locklab_shop::{measure::clock, strategy::StrategyId};
 
 /// The process of a paused lock holder.
 pub struct Holder {
@@ -34,7 +34,7 @@ impl Holder {
         step: Step,
     ) -> Result<Self, ScenarioError> {
         plan.faults.push(Fault { action: Action::Pause(PAUSE_MAX), step });
-        let hint = match plan.strategy.is_custom() {
+        let hint = match plan.order.strategy.definition().is_custom {
             true => {
                 format!(". If the step {step:?} is in your own code, call `faults.inject` there")
             }
@@ -75,8 +75,8 @@ impl Holder {
 }
 
 /// The first of these steps that purchases under the strategy have.
-pub fn first_supported_step(strategy: StrategyKey, steps: &[Step]) -> Option<Step> {
-    steps.iter().copied().find(|step| strategy.row().steps.contains(step))
+pub fn first_supported_step(strategy: StrategyId, steps: &[Step]) -> Option<Step> {
+    steps.iter().copied().find(|step| strategy.definition().steps.contains(step))
 }
 
 /// Makes one purchase from this process. If it fails because of a server, that is an error.

@@ -30,7 +30,7 @@ pub trait Document: Serialize {
 
     /// The result that determines the exit code.
     fn result(&self) -> CheckResult {
-        self.report().met()
+        self.report().result()
     }
 
     fn page(&self) -> String;
@@ -94,7 +94,7 @@ async fn run_and_print<D: Document>(
     let monitor = StallMonitor::start();
     let report = scenario.await;
     let is_unmeasured = match &report {
-        Ok(report) => report.result() == CheckResult::Unknown,
+        Ok(report) => report.result() == CheckResult::Inconclusive,
         Err(error) => error.exit() == EXIT_NOT_MEASURED,
     };
     // A stall can also end an experiment before its checks, with a timeout or an expired lease.
@@ -142,7 +142,7 @@ fn parent_dir(path: &Path) -> &Path {
 
 /// Prints a report, writes its page, and returns the exit code.
 fn emit<D: Document>(
-    met: CheckResult,
+    result: CheckResult,
     report: D,
     output: &OutputArgs,
     render: impl FnOnce(D, usize) -> String,
@@ -151,10 +151,10 @@ fn emit<D: Document>(
         write_file(&report.page(), path)
             .map_err(|error| format!("--html {}: {error}", path.display()))
     });
-    let mut code = match met {
-        CheckResult::Yes => 0,
-        CheckResult::No => EXIT_NOT_AS_EXPECTED,
-        CheckResult::Unknown => EXIT_NOT_MEASURED,
+    let mut code = match result {
+        CheckResult::Passed => 0,
+        CheckResult::Failed => EXIT_NOT_AS_EXPECTED,
+        CheckResult::Inconclusive => EXIT_NOT_MEASURED,
     };
     let printed = match print(report, output, render) {
         // The reader has stopped early, as `head` does.

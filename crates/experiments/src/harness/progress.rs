@@ -46,7 +46,7 @@ pub fn announce(message: &str) {
 
 /// A scenario's current step, for the web page of a race.
 #[derive(Debug, Clone, Default)]
-pub struct Doing {
+pub struct CurrentStep {
     /// A description of the step.
     pub what: String,
     /// The strategy and the product for which buyers race now.
@@ -54,7 +54,7 @@ pub struct Doing {
 }
 
 /// Where a scenario publishes its current step.
-pub type ProgressHandle = Arc<Mutex<Doing>>;
+pub type ProgressHandle = Arc<Mutex<CurrentStep>>;
 
 /// Shows the current step until it is dropped. Messages read like "Starting PostgreSQL".
 pub struct Progress {

@@ -20,11 +20,12 @@ use super::settings;
 use crate::{FinalState, Harness, ScenarioError};
 use locklab_locks::{
     fault::Fault,
-    mistake::Mistake,
     wait::{RetryOptions, RetryPolicy},
 };
 use locklab_report::{RunEntry, counted};
-use locklab_shop::{order::Order, outcome::Outcome, product::Product, strategy_key::StrategyKey};
+use locklab_shop::{
+    mistake::Mistake, order::Order, outcome::Outcome, product::Product, strategy::StrategyId,
+};
 
 /// The maximum number of races to get a conclusive one.
 pub const RACES_MAX: u32 = 20;
@@ -33,7 +34,7 @@ pub const RACES_MAX: u32 = 20;
 #[derive(Debug, Clone)]
 pub struct Race {
     pub scenario: &'static str,
-    pub lock: StrategyKey,
+    pub lock: StrategyId,
     pub units: u64,
     /// How many buyers there are. Each wants one unit.
     pub buyers: u32,
@@ -56,7 +57,8 @@ impl Race {
 
     /// Whether a single FIFO queue serializes the buyers, regardless of the lock.
     pub fn is_fifo_queued(&self) -> bool {
-        let has_line = self.lock.row().has_lock() && self.patience.policy == RetryPolicy::Fifo;
+        let has_line =
+            self.lock.definition().has_lock() && self.patience.policy == RetryPolicy::Fifo;
         has_line && self.processes <= 1
     }
 
@@ -74,12 +76,12 @@ impl Race {
     /// Whether these purchases met, so that a broken lock would have oversold. An atomic write has
     /// no lock to test.
     pub fn is_contended(&self, Purchases { entries, contended, .. }: &Purchases) -> bool {
-        let row = self.lock.row();
-        let is_atomic = !self.lock.has_waiters() && !row.heeds_retry();
+        let row = self.lock.definition();
+        let is_atomic = !self.lock.definition().has_waiters() && !row.uses_retry_policy();
         let is_rejected = |it: &RunEntry| it.retries > 0 || it.outcome == Outcome::Conflict;
         // A purchase cannot see that it waits in a backend for one of another process.
         let waits_unseen = self.processes > 1
-            && self.lock.has_waiters()
+            && self.lock.definition().has_waiters()
             && (!row.has_redis_lock() || row.locks_rows());
         let overlap = || {
             let mut spans = Vec::from_iter(entries.iter().map(|it| (it.began_ns, it.ended_ns)));
@@ -95,7 +97,7 @@ impl Race {
         let delay = self.work;
         let ttl = self.ttl;
         let retry = self.patience.clone();
-        Order { delay, ttl, patience: retry, ..Order::of(self.lock.stand_in(), product.clone()) }
+        Order { delay, ttl, patience: retry, ..Order::of(self.lock, product.clone()) }
     }
 
     /// Runs the race once, with these faults in every purchase. Returns all purchases and the final
@@ -109,8 +111,7 @@ impl Race {
         let product = harness.create_product(self.scenario, self.lock, self.units).await?;
         let plan = |buyer| Plan {
             faults: faults.to_vec(),
-            mistake: self.mistake,
-            ..Plan::new(buyer, self.lock, self.order(&product))
+            ..Plan::new(buyer, Order { mistake: self.mistake, ..self.order(&product) })
         };
         let plans = shuffled(self.buyers, seed, plan);
         let purchases = run(harness, plans, self.processes).await?;

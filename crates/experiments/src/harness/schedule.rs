@@ -67,7 +67,7 @@ impl Purchases {
 
 #[cfg(test)]
 mod tests {
-    use locklab_report::CheckResult::{self, No, Unknown, Yes};
+    use locklab_report::CheckResult::{self, Failed, Inconclusive, Passed};
     use locklab_shop::outcome::Outcome::{Busy, Lost, Sold, SoldOut, Unavailable};
 
     use super::*;
@@ -82,22 +82,22 @@ mod tests {
     fn result(purchases: Purchases, is_met: bool) -> CheckResult {
         let mut part = Part::new("an experiment");
         purchases.check(&mut part, "a claim", String::new(), is_met);
-        part.checks[0].met
+        part.checks[0].result
     }
 
     #[test]
     fn unmet_check_is_inconclusive_only_after_a_stall_or_without_a_margin() {
         for outcomes in [[Sold, SoldOut], [Lost, Busy], [Sold, Lost], [Unavailable, Sold]] {
             for (schedule, expected) in [
-                (schedule(1_000, 0), No),
-                (schedule(1_000, 499), No),
-                (schedule(1_000, 500), Unknown),
-                (schedule(51, 0), No),
-                (schedule(50, 0), Unknown),
+                (schedule(1_000, 0), Failed),
+                (schedule(1_000, 499), Failed),
+                (schedule(1_000, 500), Inconclusive),
+                (schedule(51, 0), Failed),
+                (schedule(50, 0), Inconclusive),
             ] {
                 let purchases = Purchases { outcomes, audit_passed: true, schedule };
                 assert_eq!(result(purchases, false), expected, "{purchases:?}");
-                assert_eq!(result(purchases, true), Yes, "{purchases:?}");
+                assert_eq!(result(purchases, true), Passed, "{purchases:?}");
             }
         }
     }
@@ -107,7 +107,7 @@ mod tests {
         for schedule in [schedule(1_000, 5_000), schedule(0, 0)] {
             for (outcomes, audit_passed) in [([Sold, Lost], false), ([Sold, Sold], true)] {
                 let purchases = Purchases { outcomes, audit_passed, schedule };
-                assert_eq!(result(purchases, false), No, "{purchases:?}");
+                assert_eq!(result(purchases, false), Failed, "{purchases:?}");
             }
         }
     }

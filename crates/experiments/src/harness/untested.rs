@@ -4,7 +4,7 @@
 use std::{cell::RefCell, collections::BTreeSet};
 
 use locklab_report::{CheckResult, Report};
-use locklab_shop::strategy_key::StrategyKey;
+use locklab_shop::strategy::StrategyId;
 
 /// Tracks by name which strategies a scenario has put to the test.
 #[derive(Default)]
@@ -12,8 +12,8 @@ pub struct Tested(RefCell<BTreeSet<&'static str>>);
 
 impl Tested {
     /// Notes a run. One that tested the lock is enough.
-    pub fn note(&self, lock: StrategyKey, is_tested: bool) {
-        self.0.borrow_mut().extend(is_tested.then_some(lock.row().name));
+    pub fn note(&self, lock: StrategyId, is_tested: bool) {
+        self.0.borrow_mut().extend(is_tested.then_some(lock.name()));
     }
 
     /// Adds to the verdict which strategies passed without a test. A check that is not met says so
@@ -21,7 +21,7 @@ impl Tested {
     pub fn disclose(self, report: &mut Report, reason: &str) {
         let mut exempt: BTreeSet<&str> = self.0.into_inner();
         for part in &report.parts {
-            let is_met = part.checks.iter().all(|it| it.met == CheckResult::Yes);
+            let is_met = part.checks.iter().all(|it| it.result == CheckResult::Passed);
             let failed = part.locks.iter().filter(|(_, it)| !it.is_right() || !is_met);
             exempt.extend(failed.map(|(name, _)| name.as_str()));
         }
@@ -48,12 +48,12 @@ mod tests {
     #[test]
     fn only_an_untested_pass_is_disclosed() {
         for (is_tested, outcome, is_disclosed) in [
-            (true, LockOutcome::SoldExactly, false),
-            (false, LockOutcome::SoldExactly, true),
-            (false, LockOutcome::SoldTwice, false),
+            (true, LockOutcome::NoOversell, false),
+            (false, LockOutcome::NoOversell, true),
+            (false, LockOutcome::Oversold, false),
         ] {
             let mut part = Part::new("safe");
-            part.did("safe", Some(outcome));
+            part.record_outcome("safe", Some(outcome));
             let mut report = Report { parts: vec![part], ..Report::new("crash") };
             let tested = Tested::default();
             tested.note("safe".parse().unwrap(), is_tested);

@@ -30,7 +30,7 @@ pub const RACE_STOPPED: &str = "The race was stopped";
 ///
 /// # Cancellation
 /// Dropping the future ends the scenario, and its processes.
-pub fn carry_out<'a>(
+pub fn run_on_lab<'a>(
     lab: &'a Arc<Lab>,
     config: &'a Config,
     command: &'a [String],

@@ -11,7 +11,7 @@ use locklab_report::{
 };
 use locklab_shop::{
     history::trace::{Trace, Traces},
-    strategy_key::StrategyKey,
+    strategy::StrategyId,
 };
 
 /// Adds a check based on the history. If records were `dropped`, it is inconclusive unless the
@@ -33,7 +33,7 @@ fn check(
 
 pub fn judge(
     part: &mut Part,
-    strategy: StrategyKey,
+    strategy: StrategyId,
     handovers: &[Handover],
     log: &ElectionLog,
     final_state: &FinalState,
@@ -41,7 +41,7 @@ pub fn judge(
 ) {
     let FinalState { tally, history, verdict, dropped, .. } = final_state;
     let traces = Traces::new(history);
-    part.did(strategy.row().name, final_state.did());
+    part.record_outcome(strategy.name(), final_state.outcome());
     let stops: Vec<StaleWrite> = handovers.iter().filter_map(|it| it.late).collect();
     let count = |late| stops.iter().filter(|it| **it == late).count();
     let grants = verdict.overlaps.grants;
@@ -70,7 +70,7 @@ pub fn judge(
             "after {missed} of {all} pauses, no stale write was reported as accepted or fenced"
         );
         schedule.check(part, "each leader is paused in the middle of a task", reason, false);
-    } else if strategy.row().has_fencing_token() {
+    } else if strategy.definition().has_fencing_token() {
         let fenced = count(StaleWrite::Fenced);
         let observed = format!(
             "the data store rejected {fenced} of {all} stale writes, with the outcome `fenced`"
@@ -189,16 +189,22 @@ mod tests {
 
     #[test]
     fn dropped_records_make_checks_inconclusive() {
-        let met = |is_met, certain, dropped| {
+        let result = |is_met, certain, dropped| {
             let mut part = Part::new("an election");
             check(&mut part, "a claim", "so".to_owned(), (is_met, certain), dropped);
-            part.checks[0].met
+            part.checks[0].result
         };
         assert_eq!(
-            [met(true, false, 0), met(false, false, 0)],
-            [CheckResult::Yes, CheckResult::No]
+            [result(true, false, 0), result(false, false, 0)],
+            [CheckResult::Passed, CheckResult::Failed]
         );
-        assert_eq!([met(true, false, 9), met(false, false, 9)], [CheckResult::Unknown; 2]);
-        assert_eq!([met(true, true, 9), met(false, true, 9)], [CheckResult::Yes, CheckResult::No]);
+        assert_eq!(
+            [result(true, false, 9), result(false, false, 9)],
+            [CheckResult::Inconclusive; 2]
+        );
+        assert_eq!(
+            [result(true, true, 9), result(false, true, 9)],
+            [CheckResult::Passed, CheckResult::Failed]
+        );
     }
 }

@@ -6,22 +6,23 @@ use super::checks::{Exclusion, Record};
 use locklab_report::{CheckResult, Report, counted};
 
 pub fn answer(report: &Report, records: &[Record], faults: usize) -> String {
-    let met = report.met();
+    let result = report.result();
     let mut checks = report.parts.iter().flat_map(|part| &part.checks);
-    let mut answer = match checks.find(|check| check.met == met && met != CheckResult::Yes) {
-        Some(check) if met == CheckResult::No => {
-            format!("FAIL: the check \"{}\" failed.", check.claim)
-        }
-        Some(check) => format!("Inconclusive: the check \"{}\" was not measured.", check.claim),
-        None => format!(
-            "Every strategy kept its guarantee through {}.",
-            counted(faults as u64, "fault", "faults")
-        ),
-    };
+    let mut answer =
+        match checks.find(|check| check.result == result && result != CheckResult::Passed) {
+            Some(check) if result == CheckResult::Failed => {
+                format!("FAIL: the check \"{}\" failed.", check.claim)
+            }
+            Some(check) => format!("Inconclusive: the check \"{}\" was not measured.", check.claim),
+            None => format!(
+                "Every strategy kept its guarantee through {}.",
+                counted(faults as u64, "fault", "faults")
+            ),
+        };
     let mut excused: BTreeMap<Exclusion, Vec<String>> = BTreeMap::new();
     for record in records {
         for exclusion in &record.exclusions {
-            excused.entry(*exclusion).or_default().push(format!("`{}`", record.lock.row().name));
+            excused.entry(*exclusion).or_default().push(format!("`{}`", record.lock.name()));
         }
     }
     for (exclusion, names) in excused {
@@ -62,13 +63,13 @@ mod tests {
             ..Record::default()
         };
         let records = [
-            record(StrategyId::None.into(), &[Exclusion::Control]),
+            record(StrategyId::None, &[Exclusion::Control]),
             record(
-                StrategyId::Safe.into(),
+                StrategyId::Safe,
                 &[Exclusion::LeaseExpired, Exclusion::Fault(FaultName::RedisKill)],
             ),
-            record(StrategyId::Redlock.into(), &[Exclusion::LeaseExpired]),
-            record(StrategyId::Atomic.into(), &[]),
+            record(StrategyId::Redlock, &[Exclusion::LeaseExpired]),
+            record(StrategyId::Atomic, &[]),
         ];
         assert_eq!(
             answer(&report(Some(true)), &records, 3),

@@ -14,7 +14,10 @@ use super::{
 };
 use crate::{AGAIN, ScenarioError, until};
 use locklab_cli::FaultName;
-use locklab_shop::{outcome::Outcome, strategy::Family, strategy_key::StrategyKey};
+use locklab_shop::{
+    outcome::Outcome,
+    strategy::{Family, StrategyId},
+};
 
 /// How long to wait for a lock that should be free.
 const HELD_MAX: Duration = Duration::from_secs(4);
@@ -33,7 +36,7 @@ pub enum Exclusion {
 /// The findings on one strategy.
 #[derive(Default)]
 pub struct Record {
-    pub lock: StrategyKey,
+    pub lock: StrategyId,
     /// The client-side totals over all its products.
     pub count: Count,
     /// How many ledgers were read, and how many were lost.
@@ -72,8 +75,8 @@ pub async fn settle(workload: &Arc<Workload>, records: &mut [Record]) -> Result<
                 record.unaudited.push(reason);
                 continue;
             }
-            let row = products.lock.row();
-            if at == last && row.family == Family::Lock && !may_stick(row) {
+            let row = products.lock.definition();
+            if at == last && row.family() == Family::Lock && !may_stick(row) {
                 // The lock has no holder any more, so acquiring it must succeed.
                 let mut buyer = Buyer::new(workload, number, 0);
                 if buyer.purchase(products, &batch, HELD_MAX).await
@@ -110,7 +113,7 @@ impl Record {
         batch: &Arc<Batch>,
         is_first: bool,
     ) -> Result<(), ScenarioError> {
-        let row = self.lock.row();
+        let row = self.lock.definition();
         let effect = batch.fault.map(FaultEffect::of);
         let audited = match workload.audit(self.lock, batch.product.as_str()).await {
             Err(ScenarioError::NotMeasured(reason)) => {
@@ -175,13 +178,14 @@ impl Record {
         batch: &Batch,
         is_first: bool,
     ) -> Result<(), ScenarioError> {
-        let units = match workload.ledger_rows.read(self.lock.row().store, &batch.product).await {
-            Err(ScenarioError::NotMeasured(reason)) => {
-                self.unaudited.push(reason);
-                return Ok(());
-            }
-            units => units?,
-        };
+        let units =
+            match workload.ledger_rows.read(self.lock.definition().store, &batch.product).await {
+                Err(ScenarioError::NotMeasured(reason)) => {
+                    self.unaudited.push(reason);
+                    return Ok(());
+                }
+                units => units?,
+            };
         let Some(UnitsSold { counter, orders }) = units else { return Ok(()) };
         self.compared += u64::from(is_first);
         if counter != orders {

@@ -6,7 +6,10 @@ use tokio::time::Duration;
 
 use crate::harness::faults::proxy::LinkMode;
 use locklab_cli::{FaultName, How};
-use locklab_shop::strategy::{Expected, Strategy, server::Backend};
+use locklab_shop::{
+    registry::Definition,
+    strategy::{Expected, server::Backend},
+};
 
 /// The target and effect of a fault.
 #[derive(Debug, Clone, Copy)]
@@ -153,13 +156,13 @@ impl FaultEffect {
     }
 
     /// Whether a strategy uses the server that the fault hits.
-    pub fn hits(&self, strategy: &Strategy) -> bool {
+    pub fn hits(&self, strategy: &Definition) -> bool {
         let uses = [strategy.backend, strategy.store.into()];
         self.server.is_none_or(|server| uses.contains(&server))
     }
 
     /// Whether a strategy still guarantees no oversell during this fault.
-    pub fn preserves_guarantee(&self, strategy: &Strategy) -> bool {
+    pub fn preserves_guarantee(&self, strategy: &Definition) -> bool {
         let loses_only_the_lock = self.loses_data && !self.loses_ledger(strategy);
         let is_void = may_stick(strategy)
             || loses_only_the_lock && LEASE_BASED.contains(&strategy.expected)
@@ -168,23 +171,23 @@ impl FaultEffect {
     }
 
     /// Whether a strategy's ledger loses confirmed sales.
-    pub fn rewinds_ledger(&self, strategy: &Strategy) -> bool {
+    pub fn rewinds_ledger(&self, strategy: &Definition) -> bool {
         self.loses_confirmed_writes && self.server == Some(strategy.store.into())
     }
 
     /// Whether the ledger of a strategy is lost.
-    pub fn loses_ledger(&self, strategy: &Strategy) -> bool {
+    pub fn loses_ledger(&self, strategy: &Definition) -> bool {
         self.loses_data && self.server == Some(strategy.store.into())
     }
 }
 
 /// Whether a strategy is documented to leak its lock if the holder crashes.
-pub fn may_stick(strategy: &Strategy) -> bool {
+pub fn may_stick(strategy: &Definition) -> bool {
     strategy.expected == Expected::OversellsOrSticks
 }
 
 /// Whether a strategy oversells from two servers even without a fault. The checks must detect that.
-pub fn is_control(strategy: &Strategy) -> bool {
+pub fn is_control(strategy: &Definition) -> bool {
     matches!(strategy.expected, Expected::Oversells | Expected::ExactOnOneServer)
 }
 
@@ -253,23 +256,26 @@ mod tests {
             for lock in
                 [StrategyId::Fenced, StrategyId::Etcd, StrategyId::Atomic, StrategyId::Queue]
             {
-                assert!(FaultEffect::of(name).preserves_guarantee(lock.row()), "{name:?}");
+                assert!(FaultEffect::of(name).preserves_guarantee(lock.definition()), "{name:?}");
             }
         }
         let stop = FaultEffect::of(FaultName::RedisStop);
-        assert!(!stop.preserves_guarantee(StrategyId::Safe.row()));
+        assert!(!stop.preserves_guarantee(StrategyId::Safe.definition()));
         assert!(
-            stop.preserves_guarantee(StrategyId::PostgresAdvisory.row()),
+            stop.preserves_guarantee(StrategyId::PostgresAdvisory.definition()),
             "it uses another server"
         );
         let failover = FaultEffect::of(FaultName::RedisFailover);
-        assert!(!failover.preserves_guarantee(StrategyId::Atomic.row()));
-        assert!(failover.preserves_guarantee(StrategyId::Layered.row()), "its stock is elsewhere");
+        assert!(!failover.preserves_guarantee(StrategyId::Atomic.definition()));
+        assert!(
+            failover.preserves_guarantee(StrategyId::Layered.definition()),
+            "its stock is elsewhere"
+        );
     }
 
     #[test]
     fn a_redis_lock_around_a_row_depends_on_both_backends() {
-        let row = Strategy { store: Store::Postgres, ..*StrategyId::Safe.row() };
+        let row = StrategyId::Safe.definition().clone().store(Store::Postgres);
         let survives = |name| FaultEffect::of(name).preserves_guarantee(&row);
         assert!(!survives(FaultName::RedisFlush) && !survives(FaultName::PostgresStop));
         assert!(survives(FaultName::RedisScripts) && survives(FaultName::MysqlStop));

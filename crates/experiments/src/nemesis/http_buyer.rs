@@ -122,7 +122,7 @@ impl Buyer {
         let policy = RetryPolicy::VARIANTS.choose(&mut self.rng).copied().unwrap_or_default();
         let is_coverage_fault = batch.fault.is_some_and(|fault| COVERAGE_FAULTS.contains(&fault));
         let delay = if is_coverage_fault { LONG_WORK } else { WORK };
-        let mut order = Order::of(products.lock.stand_in(), batch.product.clone());
+        let mut order = Order::of(products.lock, batch.product.clone());
         (order.delay, order.ttl) = (delay, TTL);
         order.patience = RetryOptions {
             policy,
@@ -135,7 +135,7 @@ impl Buyer {
         self.workload.settings.note(0, &order);
         let mut path = http_order::path(products.lock, &order);
         let loses_replies = batch.fault == Some(FaultName::RedisReplies);
-        if loses_replies && products.lock.row().steps.contains(&Step::Take) {
+        if loses_replies && products.lock.definition().steps.contains(&Step::Take) {
             // An atomic update comes before the work, so it needs a delay of its own.
             path += &format!("&fault=pause:{}ms@{}", LONG_WORK.as_millis(), Step::Take.name());
         }
@@ -163,9 +163,10 @@ impl Buyer {
         {
             let again = self.send(batch, &path, key.as_ref()).await;
             let effect = batch.fault.map(FaultEffect::of);
-            let is_lost = effect.is_some_and(|effect| effect.loses_ledger(products.lock.row()));
+            let is_lost =
+                effect.is_some_and(|effect| effect.loses_ledger(products.lock.definition()));
             let is_rewound =
-                effect.is_some_and(|effect| effect.rewinds_ledger(products.lock.row()));
+                effect.is_some_and(|effect| effect.rewinds_ledger(products.lock.definition()));
             let is_same = match &again {
                 _ if is_rewound => true,
                 PurchaseResult::Sold { sale: again, repeated } => again == sale && *repeated,

@@ -17,7 +17,7 @@ use locklab_report::{
     LockOutcome, Part, Picture, Table, Timeline, counted,
     timeline::{Lane, Shade, Span},
 };
-use locklab_shop::strategy::{Strategy, server::Store};
+use locklab_shop::{registry::Definition, strategy::server::Store};
 
 /// The reason given if the run ended before any product was audited.
 const NOT_AUDITED: &str = "no product was audited";
@@ -52,7 +52,7 @@ pub fn write_report(
     part.pictures.extend(timeline(workload, phases).map(Picture::Timeline));
     part.evidence.extend(phases.iter().map(|phase| {
         let recovery = |(record, it): (&Record, &Option<Duration>)| {
-            (record.lock.row().name, it.map(|it| it.as_secs_f64() * 1e3))
+            (record.lock.name(), it.map(|it| it.as_secs_f64() * 1e3))
         };
         json!({
             "fault": phase.scheduled.name.name(),
@@ -66,7 +66,7 @@ pub fn write_report(
     }));
     part.evidence.extend(records.iter().map(|record| {
         json!({
-            "lock": record.lock.row().name,
+            "lock": record.lock.name(),
             "told": record.count,
             "breaches": record.violations.iter().map(|(_, observed)| observed).collect::<Vec<_>>(),
             "sold_twice_where_not_promised": record.excused,
@@ -98,7 +98,7 @@ fn check_all(part: &mut Part, records: &[Record], all: &Count, hint: &str) {
          {products}"
     );
     check(Violation::Ledger, claim, observed, ledgers);
-    if records.iter().any(|record| record.lock.row().store != Store::Redis) {
+    if records.iter().any(|record| record.lock.definition().store != Store::Redis) {
         let claim = "every SQL sale is all or nothing";
         let compared = records.iter().map(|record| record.compared).sum();
         let products = counted(compared, "product", "products");
@@ -135,7 +135,7 @@ fn check_all(part: &mut Part, records: &[Record], all: &Count, hint: &str) {
 /// Appends the strategies that the leak and recovery checks skip, so that a pass does not vouch
 /// for them.
 fn with_exemptions(observed: &str, records: &[Record]) -> String {
-    let exempt = records.iter().map(|record| record.lock.row()).filter(|row| may_stick(row));
+    let exempt = records.iter().map(|record| record.lock.definition()).filter(|row| may_stick(row));
     let notes = exempt.map(|row| {
         format!(". `{}` was not checked, because it is known to leak its lock", row.name)
     });
@@ -161,7 +161,7 @@ fn check_recoveries(part: &mut Part, records: &[Record], phases: &[Phase], hint:
     for phase in phases {
         let name = phase.scheduled.name.name();
         for (record, recovery) in records.iter().zip(&phase.recoveries) {
-            let row = record.lock.row();
+            let row = record.lock.definition();
             if recovery.is_none() && !may_stick(row) {
                 unrecovered.push(format!("`{}` did not recover from the fault `{name}`", row.name));
             }
@@ -185,21 +185,21 @@ fn check_recoveries(part: &mut Part, records: &[Record], phases: &[Phase], hint:
 
 fn check_guarantee(part: &mut Part, record: &Record) {
     let Record { lock, excused, ledgers: (ledgers, _), count, .. } = record;
-    let name = lock.row().name;
+    let name = lock.name();
     let sold = count.sold;
     let excused = *excused;
     let oversells = violations_of(std::slice::from_ref(record), &Violation::Oversell);
     let is_wrong = excused > 0 || !oversells.is_empty();
-    part.did(
+    part.record_outcome(
         name,
         match sold {
-            _ if is_wrong => Some(LockOutcome::SoldWrongly),
+            _ if is_wrong => Some(LockOutcome::Inconsistent),
             0 => None,
-            _ if count.fenced > 0 => Some(LockOutcome::RefusedLateWrite),
-            _ => Some(LockOutcome::SoldExactly),
+            _ if count.fenced > 0 => Some(LockOutcome::StaleWriteRejected),
+            _ => Some(LockOutcome::NoOversell),
         },
     );
-    if is_control(lock.row()) {
+    if is_control(lock.definition()) {
         let oversold = counted(excused, "product was", "products were");
         let audited = counted(*ledgers, "product", "products");
         let observed = format!("{oversold} oversold. Locklab audited {audited}");
@@ -237,26 +237,28 @@ fn check_coverage(
     all: &Count,
     hint: &str,
 ) {
-    let mut check = |fault: FaultName, concerns: fn(&Strategy) -> bool, claim: &str, count: u64| {
-        if !faults.contains(&fault) || !records.iter().any(|it| concerns(it.lock.row())) {
-            return;
-        }
-        let was_injected = phases.iter().any(|phase| phase.scheduled.name == fault);
-        match count {
-            0 if was_injected => {
-                part.unknown(claim, format!("this did not happen during the run{hint}"));
+    let mut check =
+        |fault: FaultName, concerns: fn(&Definition) -> bool, claim: &str, count: u64| {
+            if !faults.contains(&fault) || !records.iter().any(|it| concerns(it.lock.definition()))
+            {
+                return;
             }
-            0 => {
-                let name = fault.name();
-                let reason = format!("the fault `{name}` was never injected{hint}");
-                part.unknown(claim, reason);
+            let was_injected = phases.iter().any(|phase| phase.scheduled.name == fault);
+            match count {
+                0 if was_injected => {
+                    part.unknown(claim, format!("this did not happen during the run{hint}"));
+                }
+                0 => {
+                    let name = fault.name();
+                    let reason = format!("the fault `{name}` was never injected{hint}");
+                    part.unknown(claim, reason);
+                }
+                _ => {
+                    let times = counted(count, "time", "times");
+                    part.check(claim, format!("this happened {times}"), true);
+                }
             }
-            _ => {
-                let times = counted(count, "time", "times");
-                part.check(claim, format!("this happened {times}"), true);
-            }
-        }
-    };
+        };
     let [stop, replies] = COVERAGE_FAULTS;
     let claim = "at least one lock expired mid-work";
     check(stop, |row| row.has_lock() && !is_control(row), claim, all.outlived);
@@ -269,12 +271,12 @@ fn row(record: &Record) -> Vec<String> {
     let Record { lock, count, ledgers: (compared, lost), .. } = record;
     let Count { all, sold, unknown, outlived, fenced, .. } = count;
     let numbers = [all, sold, unknown, outlived, fenced, compared, lost].map(u64::to_string);
-    iter::once(lock.row().name.to_owned()).chain(numbers).collect()
+    iter::once(lock.name().to_owned()).chain(numbers).collect()
 }
 
 /// A table of each strategy's recovery time per fault. A repeated fault shows its maximum.
 fn recoveries(records: &[Record], phases: &[Phase]) -> Option<Table> {
-    let locks: Vec<&Strategy> = records.iter().map(|record| record.lock.row()).collect();
+    let locks: Vec<&Definition> = records.iter().map(|record| record.lock.definition()).collect();
     let mut names: Vec<FaultName> = phases.iter().map(|phase| phase.scheduled.name).collect();
     names.sort();
     names.dedup();
@@ -314,7 +316,7 @@ fn timeline(workload: &Workload, phases: &[Phase]) -> Option<Timeline> {
         let sales = products.sales.lock().clone();
         let spans = sales.into_iter().filter(|span| span.until_ns >= from_ns);
         let spans = spans.map(|span| Span { from_ns: span.from_ns.max(from_ns), ..span });
-        lane(products.lock.row().name, spans.collect())
+        lane(products.lock.name(), spans.collect())
     });
     Some(Timeline {
         title: "Sales during faults".to_owned(),
@@ -354,7 +356,7 @@ mod tests {
         let mut part = Part::new("a run that was stopped at once");
         check_all(&mut part, &[Record::default()], &Count::default(), "");
         assert!(
-            part.checks.iter().all(|check| check.met == CheckResult::Unknown),
+            part.checks.iter().all(|check| check.result == CheckResult::Inconclusive),
             "{:?}",
             part.checks
         );
@@ -374,38 +376,36 @@ mod tests {
             let mut part = Part::new("a run");
             check_all(&mut part, &records, &Count { all: 1, ..Count::default() }, "");
             check_recoveries(&mut part, &records, &phases, "");
-            let passes = part.checks.iter().filter(|check| check.met == CheckResult::Yes);
+            let passes = part.checks.iter().filter(|check| check.result == CheckResult::Passed);
             let exemptions = passes.filter(|check| check.seen.contains("was not checked")).count();
             (exemptions, recoveries(&records, &phases).unwrap().rows[0][1].clone())
         };
-        assert_eq!(report(StrategyId::Naive.into(), None), (2, "unknown".to_owned()));
-        assert_eq!(report(StrategyId::Safe.into(), None), (0, "never".to_owned()));
-        assert_eq!(
-            report(StrategyId::Safe.into(), Some(Duration::from_secs(1))),
-            (0, "1.0".to_owned())
-        );
+        assert_eq!(report(StrategyId::Naive, None), (2, "unknown".to_owned()));
+        assert_eq!(report(StrategyId::Safe, None), (0, "never".to_owned()));
+        assert_eq!(report(StrategyId::Safe, Some(Duration::from_secs(1))), (0, "1.0".to_owned()));
     }
 
     #[test]
     fn control_without_an_oversell_is_unknown() {
-        let met = |ledgers, excused| {
+        let result = |ledgers, excused| {
             let mut part = Part::new("a run");
             let lock = StrategyId::None;
             let ledgers = (ledgers, 0);
-            check_guarantee(
-                &mut part,
-                &Record { lock: lock.into(), ledgers, excused, ..Record::default() },
-            );
-            part.checks[0].met
+            check_guarantee(&mut part, &Record { lock, ledgers, excused, ..Record::default() });
+            part.checks[0].result
         };
-        assert_eq!(met(0, 0), CheckResult::Unknown, "it was stopped before anything was judged");
-        assert_eq!(met(3, 0), CheckResult::Unknown, "the race never happened");
-        assert_eq!(met(3, 1), CheckResult::Yes);
+        assert_eq!(
+            result(0, 0),
+            CheckResult::Inconclusive,
+            "it was stopped before anything was judged"
+        );
+        assert_eq!(result(3, 0), CheckResult::Inconclusive, "the race never happened");
+        assert_eq!(result(3, 1), CheckResult::Passed);
     }
 
     #[test]
     fn missing_coverage_is_inconclusive() {
-        let met = |lock, faults: &[FaultName], injected: &[FaultName], unheard| {
+        let result = |lock, faults: &[FaultName], injected: &[FaultName], unheard| {
             let phase = |&name: &FaultName| Phase {
                 scheduled: ScheduledFault { name, victim: 0, length: Duration::ZERO },
                 span: Span { from_ns: 0, until_ns: 0, shade: Shade::Overlap },
@@ -417,22 +417,14 @@ mod tests {
             let all = Count { unheard, ..Count::default() };
             let records = [Record { lock, ..Record::default() }];
             check_coverage(&mut part, &records, &phases, faults, &all, "");
-            part.checks.pop().map(|check| (check.met, check.seen.contains("never injected")))
+            part.checks.pop().map(|check| (check.result, check.seen.contains("never injected")))
         };
         let atomic = StrategyId::Atomic;
         let replies = [FaultName::RedisReplies];
-        assert_eq!(met(atomic.into(), &replies, &[], 0), Some((CheckResult::Unknown, true)));
-        assert_eq!(met(atomic.into(), &replies, &replies, 0), Some((CheckResult::Unknown, false)));
-        assert_eq!(met(atomic.into(), &replies, &replies, 2), Some((CheckResult::Yes, false)));
-        assert_eq!(
-            met(atomic.into(), &[FaultName::RedisKill], &[], 0),
-            None,
-            "it was not selected"
-        );
-        assert_eq!(
-            met(StrategyId::PostgresAtomic.into(), &replies, &replies, 0),
-            None,
-            "it cannot"
-        );
+        assert_eq!(result(atomic, &replies, &[], 0), Some((CheckResult::Inconclusive, true)));
+        assert_eq!(result(atomic, &replies, &replies, 0), Some((CheckResult::Inconclusive, false)));
+        assert_eq!(result(atomic, &replies, &replies, 2), Some((CheckResult::Passed, false)));
+        assert_eq!(result(atomic, &[FaultName::RedisKill], &[], 0), None, "it was not selected");
+        assert_eq!(result(StrategyId::PostgresAtomic, &replies, &replies, 0), None, "it cannot");
     }
 }

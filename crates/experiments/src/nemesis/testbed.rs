@@ -37,7 +37,8 @@ use locklab_lab::{
     http_client::{self, ask},
 };
 use locklab_shop::{
-    backends::version::ServerVersion, strategy::server::Backend, strategy_key::StrategyKey,
+    backends::version::ServerVersion,
+    strategy::{StrategyId, server::Backend},
 };
 
 /// The number of Locklab instances.
@@ -67,10 +68,11 @@ impl Testbed {
     /// together with the strategies that need them, and are returned with the reason.
     pub async fn open(
         config: &Config,
-        locks: &[StrategyKey],
+        locks: &[StrategyId],
         faults: &[FaultName],
     ) -> Result<(Self, Vec<(Backend, String)>), ScenarioError> {
-        let used_by = |lock: &StrategyKey| [lock.row().backend, lock.row().store.into()];
+        let used_by =
+            |lock: &StrategyId| [lock.definition().backend, lock.definition().store.into()];
         let is_needed = |backend: &Backend| {
             // Locklab itself needs the Redis of the stock.
             *backend == Backend::Redis || locks.iter().any(|lock| used_by(lock).contains(backend))
@@ -90,8 +92,8 @@ impl Testbed {
                 Err(error) => absent.push((backend, error.to_string())),
             }
         }
-        let lacks = |lock: &StrategyKey| absent.iter().any(|(it, _)| used_by(lock).contains(it));
-        let locks: Vec<StrategyKey> = locks.iter().copied().filter(|lock| !lacks(lock)).collect();
+        let lacks = |lock: &StrategyId| absent.iter().any(|(it, _)| used_by(lock).contains(it));
+        let locks: Vec<StrategyId> = locks.iter().copied().filter(|lock| !lacks(lock)).collect();
         if locks.is_empty() {
             let reasons: Vec<String> = absent.into_iter().map(|(_, reason)| reason).collect();
             return Err(ScenarioError::NotMeasured(reasons.join("; ")));
@@ -140,8 +142,8 @@ impl Testbed {
     }
 
     /// Waits until every Locklab instance reports that a strategy is available.
-    pub async fn until_available(&self, lock: StrategyKey) -> Result<(), ScenarioError> {
-        let name = lock.row().name;
+    pub async fn until_available(&self, lock: StrategyId) -> Result<(), ScenarioError> {
+        let name = lock.name();
         for server in &self.locklabs {
             poll(&format!("`{name}` is available"), async || {
                 let reply = ask(server.address(), Method::GET, "/strategies").await;

@@ -27,7 +27,7 @@ use crate::{
 use locklab_cli::FaultName;
 use locklab_lab::http_client::ask;
 use locklab_report::timeline::{Shade, Span};
-use locklab_shop::{measure::clock, product::Product, strategy_key::StrategyKey};
+use locklab_shop::{measure::clock, product::Product, strategy::StrategyId};
 
 /// The stock of a product. It is small, so that clients often race for the last units.
 const UNITS: u64 = 50;
@@ -58,7 +58,7 @@ pub struct Workload {
 
 /// The products of one strategy, one after the other.
 pub struct StrategyProducts {
-    pub lock: StrategyKey,
+    pub lock: StrategyId,
     batch: RwLock<Arc<Batch>>,
     /// Earlier products that await their audit.
     pub past: Mutex<Vec<Arc<Batch>>>,
@@ -80,7 +80,7 @@ pub struct Batch {
 
 impl Batch {
     fn new(
-        lock: StrategyKey,
+        lock: StrategyId,
         fault: Option<FaultName>,
         units: u64,
     ) -> Result<Arc<Self>, ScenarioError> {
@@ -91,7 +91,7 @@ impl Batch {
 }
 
 impl StrategyProducts {
-    fn new(lock: StrategyKey) -> Result<Self, ScenarioError> {
+    fn new(lock: StrategyId) -> Result<Self, ScenarioError> {
         Ok(Self {
             lock,
             batch: RwLock::new(Batch::new(lock, None, UNITS)?),
@@ -124,7 +124,7 @@ impl StrategyProducts {
 
 impl Workload {
     /// A workload without servers, whose products are not on sale yet.
-    pub fn new(locks: &[StrategyKey]) -> Result<Self, ScenarioError> {
+    pub fn new(locks: &[StrategyId]) -> Result<Self, ScenarioError> {
         let strategies =
             locks.iter().map(|&lock| StrategyProducts::new(lock)).collect::<Result<_, _>>()?;
         let ledgers = Semaphore::new(CONCURRENT_AUDITS);
@@ -157,7 +157,7 @@ impl Workload {
         if !Arc::ptr_eq(old, &products.batch.read()) {
             return Ok(false);
         }
-        let lock = products.lock.row().name;
+        let lock = products.lock.name();
         let mut number = 0;
         let units = UNITS * (products.past.lock().len() + 1).min(STOCK_MULTIPLIER_MAX) as u64;
         // A reset whose reply was lost may still run after purchases have begun, so each attempt
@@ -180,10 +180,10 @@ impl Workload {
     /// Fetches `/audit` for a product. `None` if the store has lost it.
     pub async fn audit(
         &self,
-        lock: StrategyKey,
+        lock: StrategyId,
         product: &str,
     ) -> Result<Option<AuditReply>, ScenarioError> {
-        let path = format!("/audit/{product}?lock={}", lock.row().name);
+        let path = format!("/audit/{product}?lock={}", lock.name());
         let _guard = self.ledgers.acquire().await;
         let first = self.next_server.fetch_add(1, Ordering::Relaxed);
         let mut last = String::new();

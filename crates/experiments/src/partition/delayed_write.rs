@@ -42,8 +42,7 @@ pub async fn run_delayed_write(
         (fenced, StrategyId::Fenced, false, 1),
         (reset, StrategyId::Watchdog, true, 1),
     ] {
-        let _progress =
-            Progress::spinner(format!("Delaying the `{}` holder's write", lock.row().name));
+        let _progress = Progress::spinner(format!("Delaying the `{}` holder's write", lock.name()));
         let mut observed = run_buyers(context, lock, gives_up).await?;
         observed.check(part, claim, observed.final_state.tally.sold == sold);
         if lock == StrategyId::Watchdog && !gives_up {
@@ -96,14 +95,14 @@ async fn run_buyers(
         stock.set_mode(LinkMode::All).await?;
     }
     until("Redis is reachable again", async || redis.health().is_up()).await?;
-    let final_state = FinalState::of_all(&labs, &product, lock.into()).await?;
+    let final_state = FinalState::of_all(&labs, &product, lock).await?;
     for lab in labs {
         lab.close().await;
     }
     let receipts = [first, second];
     let timeline = final_state.timeline(|_| None);
     let descriptions = receipts.each_ref().map(|receipt| two_buyers::format_receipt(receipt, None));
-    let conditions = json!({ "lock": lock.row().name, "given_up": gives_up });
+    let conditions = json!({ "lock": lock.name(), "given_up": gives_up });
     let schedule = monitor.schedule(TTL);
     Ok(TwoBuyerRun { receipts, descriptions, final_state, timeline, conditions, schedule })
 }

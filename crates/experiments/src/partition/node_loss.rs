@@ -139,7 +139,7 @@ async fn run_outage(
         clients.until_sold_out().await?;
     }
     testbed.until_all_up().await?;
-    let final_state = FinalState::of_all(&testbed.labs, &product, lock.into()).await?;
+    let final_state = FinalState::of_all(&testbed.labs, &product, lock).await?;
     final_state.show(part, json!({ "away": unavailable, "how": past(how) }));
     Ok(Outage { attempts, recovery, final_state, schedule: monitor.schedule(NODE_TIMEOUT) })
 }

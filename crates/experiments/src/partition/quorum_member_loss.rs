@@ -92,8 +92,8 @@ pub async fn unavailable(
 
 impl Ensemble {
     async fn open(context: &Context<'_>, lock: StrategyId) -> Result<Self, ScenarioError> {
-        let name = lock.row().name;
-        let backend = lock.row().backend;
+        let name = lock.name();
+        let backend = lock.definition().backend;
         let _progress = Progress::spinner(format!("Starting {SERVERS} servers for `{name}`"));
         let (servers, spec) = ensemble(backend).await?;
         // The lab starts the Redis of the stock.
@@ -108,9 +108,10 @@ impl Ensemble {
 
     async fn until_available(&self) -> Result<(), ScenarioError> {
         let backends = self.lab.backends();
-        let lock = self.lock.row();
-        until("the servers are available", async || backends.unavailable_reason(lock).is_none())
-            .await
+        until("the servers are available", async || {
+            backends.unavailable_reason(self.lock).is_none()
+        })
+        .await
     }
 
     /// The indices of the targeted servers, among those still alive.
@@ -125,7 +126,7 @@ impl Ensemble {
                 }
                 return Ok(living);
             }
-            Target::Leader => Some(leader(&self.servers, self.lock.row().backend).await?),
+            Target::Leader => Some(leader(&self.servers, self.lock.definition().backend).await?),
             Target::Connected => match &self.lab.backends().etcd {
                 Ok(etcd) => etcd.member(),
                 Err(_) => living.into_iter().find(|&at| self.servers[at].is_used()),
@@ -149,8 +150,7 @@ impl Ensemble {
         let lock = self.lock;
         let product = Product::default();
         let what = format!("{} is {}", target.label(how), state(how));
-        let _progress =
-            Progress::spinner(format!("Selling with `{}` while {what}", lock.row().name));
+        let _progress = Progress::spinner(format!("Selling with `{}` while {what}", lock.name()));
         self.until_available().await?;
         let shop = Arc::clone(self.lab.shop());
         // Servers that have just recovered may still have to elect a leader.
@@ -208,7 +208,7 @@ impl Ensemble {
         }
         // The remaining stock could not be sold without a quorum.
         clients.until_sold_out().await?;
-        let final_state = FinalState::of(&self.lab, &product, lock.into()).await?;
+        let final_state = FinalState::of(&self.lab, &product, lock).await?;
         let claim = format!("when {what}, every unit is sold exactly once");
         part.check(claim, final_state.numbers(), final_state.is_exact(args.purchases));
         let conditions =

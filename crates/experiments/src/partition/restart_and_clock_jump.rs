@@ -85,7 +85,7 @@ pub async fn clock(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
     );
     let control_claim = "control: without a clock jump, the second buyer cannot acquire the lock";
     let fenced_claim = |lock: StrategyId| {
-        let name = lock.row().name;
+        let name = lock.name();
         format!(
             "`{name}` does not oversell when the clock jumps on the Redis that stores the stock"
         )
@@ -114,9 +114,9 @@ pub async fn clock(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
     observed.draw(part);
     control.check(part, control_claim, control.is_second_blocked());
     for lock in fenced() {
-        let name = lock.row().name;
+        let name = lock.name();
         let claim = fenced_claim(lock);
-        if let Some(reason) = testbed.labs[0].backends().unavailable_reason(lock.row()) {
+        if let Some(reason) = testbed.labs[0].backends().unavailable_reason(lock) {
             part.unknown(claim, reason);
             continue;
         }
@@ -190,7 +190,7 @@ async fn run_buyers(
     let second = Order { patience: fixed_retry(BASE, wait.min(SECOND_WAIT)), ..order() };
     let second = two_buyers::buy(&testbed.labs[1], 1, &second).await;
     let (first, _) = first.end().await?;
-    let final_state = FinalState::of_all(&testbed.labs, &product, lock.into()).await?;
+    let final_state = FinalState::of_all(&testbed.labs, &product, lock).await?;
     let receipts = [first, second];
     let timeline = final_state.timeline(|_| None);
     let descriptions = receipts.each_ref().map(format_receipt);

@@ -36,12 +36,12 @@ pub async fn pause(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
     let testbed = context.open(TestbedOptions { all: true, ..context.options() }).await?;
     let mut locks = Vec::new();
     for lock in [StrategyId::Safe, StrategyId::Redlock].into_iter().chain(fenced()) {
-        match testbed.labs[0].backends().unavailable_reason(lock.row()) {
+        match testbed.labs[0].backends().unavailable_reason(lock) {
             Some(reason) => part.unknown(claim(lock), reason),
             None => locks.push(lock),
         }
     }
-    let names: Vec<&str> = locks.iter().map(|lock| lock.row().name).collect();
+    let names: Vec<&str> = locks.iter().map(|lock| lock.name()).collect();
     let what = format!("Pausing an instance that holds `{}`", names.join("`, `"));
     let _progress = Progress::spinner(what);
     let is_ready = async |at| http_client::check(at).await.is_ok();
@@ -55,7 +55,7 @@ pub async fn pause(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
         let address = stale.address();
         let order = Order { ttl: context.args.ttl, ..Order::of(lock, product(lock)) };
         settings::note(0, &order);
-        let path = http_order::path(lock.into(), &order);
+        let path = http_order::path(lock, &order);
         let path = format!("{path}&fault=pause:{}ms@write", PAUSE.as_millis());
         tokio::spawn(async move { ask(address, Method::POST, &path).await })
     });
@@ -76,14 +76,14 @@ pub async fn pause(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
     })?;
     let schedule = monitor.schedule(context.args.ttl.min(PAUSE));
     for ((lock, sale), reply) in locks.into_iter().zip(sales).zip(replies) {
-        let name = lock.row().name;
+        let name = lock.name();
         let product = product(lock);
         let (status, body) = reply.map_err(io::Error::other)?.map_err(io::Error::other)?;
         let reply: Value = serde_json::from_slice(&body).map_err(io::Error::other)?;
         // An audit request makes the server flush its records.
         let audit = format!("/audit/{product}?lock={name}");
         ask(stale.address(), Method::GET, &audit).await.map_err(io::Error::other)?;
-        let final_state = FinalState::of_all(&testbed.labs, &product, lock.into()).await?;
+        let final_state = FinalState::of_all(&testbed.labs, &product, lock).await?;
         let outcomes = [Outcome::deserialize(&reply["outcome"]).unwrap_or_default(), sale.outcome];
         let is_as_expected = match outcomes {
             [Outcome::Fenced, Outcome::Sold] => is_fenced(lock) && final_state.is_exact(1),
@@ -111,15 +111,15 @@ pub async fn pause(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
 
 /// The product that is sold under this lock. Each lock has its own.
 fn product(lock: StrategyId) -> Product {
-    lock.row().name.parse().unwrap_or_default()
+    lock.name().parse().unwrap_or_default()
 }
 
 fn is_fenced(lock: StrategyId) -> bool {
-    lock.row().expected == Expected::ExactAlways
+    lock.definition().expected == Expected::ExactAlways
 }
 
 fn claim(lock: StrategyId) -> String {
-    let name = lock.row().name;
+    let name = lock.name();
     if is_fenced(lock) {
         format!("with `{name}`, the stale write is rejected, so there is no oversell")
     } else {

@@ -46,7 +46,7 @@ pub(super) async fn run(trial: Trial<'_>, part: &mut Part) -> Result<Run, Scenar
         part.pictures.extend(observed.picture(&final_state));
     }
     let conditions = json!({
-        "run": number, "lock": lock.row().name, "stopped_ns": observed.stopped_ns,
+        "run": number, "lock": lock.name(), "stopped_ns": observed.stopped_ns,
         "resumed_ns": observed.resumed_ns, "lock_deleted": observed.is_deleted,
         "buyers": observed.buyers(),
     });
@@ -65,18 +65,18 @@ async fn interleave(trial: Trial<'_>) -> Result<Observed, ScenarioError> {
     let order = |ttl, wait| Order {
         ttl,
         patience: holder_process::fixed_retry(RETRY_DELAY, wait),
-        ..Order::of(lock.stand_in(), product.clone())
+        ..Order::of(lock, product.clone())
     };
     let monitor = StallMonitor::start();
     let not_measured = |buyer, margin, fix: &str| {
         let excuse = monitor.schedule(margin).excuse().unwrap_or_else(|| fix.to_owned());
         ScenarioError::NotMeasured(format!("the {buyer} lost its lock before its write. {excuse}"))
     };
-    let plan = Plan::new(0, lock, order(ttl, SLACK));
+    let plan = Plan::new(0, order(ttl, SLACK));
     let mut first = Holder::start(harness, plan, Step::Release).await?;
     // The signal also stops the renewals of `watchdog`.
     let stopped_ns = first.signal(Signal::SIGSTOP)?;
-    let plan = Plan::new(1, lock, order(LONG_TTL, ttl + SLACK));
+    let plan = Plan::new(1, order(LONG_TTL, ttl + SLACK));
     let mut second = Holder::start(harness, plan, Step::Write).await?;
     time::sleep(GAP).await;
 
@@ -85,7 +85,7 @@ async fn interleave(trial: Trial<'_>) -> Result<Observed, ScenarioError> {
     let first = first.entry().await?;
     let is_deleted = trial.holder().await?.is_none();
 
-    let third = Plan::new(2, lock, Order { delay: GAP, ..order(LONG_TTL, GAP) });
+    let third = Plan::new(2, Order { delay: GAP, ..order(LONG_TTL, GAP) });
     let third = holder_process::buy(harness, third).await?;
     time::sleep(GAP).await;
     second.resume().await?;
@@ -93,7 +93,7 @@ async fn interleave(trial: Trial<'_>) -> Result<Observed, ScenarioError> {
     if first.outcome == Outcome::Lost {
         return Err(not_measured(FIRST, ttl, "Raise --ttl"));
     }
-    if second.hold_ms >= lock.row().validity(LONG_TTL).as_secs_f64() * 1e3 {
+    if second.hold_ms >= lock.definition().validity(LONG_TTL).as_secs_f64() * 1e3 {
         return Err(not_measured(SECOND, LONG_TTL, &format!("Its TTL was {LONG_TTL:?}; {AGAIN}")));
     }
     if !was_held {
@@ -127,7 +127,7 @@ impl Observed {
             let is_oversold = third.success && final_state.tally.oversold() == 1;
             part.check("a third buyer gets in, so the product is oversold", sales, is_oversold);
         } else {
-            let claim = match trial.lock.is_custom() {
+            let claim = match trial.lock.definition().is_custom {
                 true => {
                     "the late release leaves the second buyer's lock, if nothing interrupts that release"
                 }

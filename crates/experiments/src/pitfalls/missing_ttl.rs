@@ -27,10 +27,10 @@ const TTLS_AWAITED: u32 = 3;
 
 pub(super) async fn run(trial: Trial<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let Trial { harness, lock, ttl, product, number, tested } = trial;
-    let order = || Order::of(lock.stand_in(), product.clone());
+    let order = || Order::of(lock, product.clone());
     let step = holder_process::first_supported_step(lock, &[Step::BetweenSetnxAndExpire])
         .unwrap_or(Step::AfterAcquire);
-    let plan = Plan::new(0, lock, Order { ttl, ..order() });
+    let plan = Plan::new(0, Order { ttl, ..order() });
     let first_id = plan.order.id.as_str().to_owned();
     let mut first = Holder::start(harness, plan, step).await?;
     let killed_ns = first.signal(Signal::SIGKILL)?;
@@ -50,7 +50,7 @@ pub(super) async fn run(trial: Trial<'_>, part: &mut Part) -> Result<(), Scenari
     let wait =
         if expires_ns.is_none() && trial.expects_bug() { ttl * TTLS_AWAITED } else { ttl + SLACK };
     let next = Order { patience: holder_process::fixed_retry(RETRY_DELAY, wait), ..order() };
-    let next = holder_process::buy(harness, Plan::new(1, lock, next)).await?;
+    let next = holder_process::buy(harness, Plan::new(1, next)).await?;
     tested.note(lock, next.retries > 0);
     let is_stuck = trial.holder().await?.is_some_and(|holder| holder.ends == Expiry::Never);
     let final_state = FinalState::of(&harness.lab, product, lock).await?;
@@ -68,7 +68,7 @@ pub(super) async fn run(trial: Trial<'_>, part: &mut Part) -> Result<(), Scenari
     } else {
         // The commands of a custom lock are unknown, so only its outcome is judged.
         let (claim, is_explained) = match step {
-            _ if !lock.is_custom() => (
+            _ if !lock.definition().is_custom => (
                 "the lock is created with its TTL, so the next buyer is served",
                 expires_ns.is_some(),
             ),
@@ -88,7 +88,7 @@ pub(super) async fn run(trial: Trial<'_>, part: &mut Part) -> Result<(), Scenari
     }
     let buyers = BTreeMap::from([(&first_id, FIRST), (&next.order_id, NEXT)]);
     let conditions = json!({
-        "run": number, "lock": lock.row().name, "killed_ns": killed_ns, "stuck": is_stuck,
+        "run": number, "lock": lock.name(), "killed_ns": killed_ns, "stuck": is_stuck,
         "buyers": buyers,
     });
     final_state.show(part, conditions);

@@ -19,14 +19,14 @@ pub(super) fn checks_about(checks: &[Check], subject: Subject) -> Markup {
     let mut checks: Vec<&Check> = checks.iter().collect();
     // The checks of an experiment tell its story in order.
     if subject == Subject::UserCode {
-        checks.sort_by_key(|check| Reverse(check.met));
+        checks.sort_by_key(|check| Reverse(check.result));
     }
     html! {
         @if !checks.is_empty() {
             ul.checks {
                 @for check in checks {
                     li {
-                        span class=(class(check.met, subject)) { (subject.badge(check.met)) }
+                        span class=(class(check.result, subject)) { (subject.badge(check.result)) }
                         div { (describe(check, subject)) }
                     }
                 }
@@ -56,16 +56,16 @@ fn describe(check: &Check, subject: Subject) -> Markup {
 
 /// How many checks passed.
 pub(super) fn tally(report: &Report) -> Markup {
-    html! { span class=(class(report.met(), report.subject())) { (report.passed()) } }
+    html! { span class=(class(report.result(), report.subject())) { (report.passed()) } }
 }
 
 /// The CSS classes of a check's label. Only the user's code is green or red: an experiment may
 /// expect an oversell.
-pub(super) fn class(met: CheckResult, subject: Subject) -> &'static str {
-    match (met, subject) {
-        (CheckResult::Yes, Subject::UserCode) => "pill right",
-        (CheckResult::Yes, Subject::Experiment) => "pill",
-        (CheckResult::No, Subject::UserCode) => "pill wrong",
+pub(super) fn class(result: CheckResult, subject: Subject) -> &'static str {
+    match (result, subject) {
+        (CheckResult::Passed, Subject::UserCode) => "pill right",
+        (CheckResult::Passed, Subject::Experiment) => "pill",
+        (CheckResult::Failed, Subject::UserCode) => "pill wrong",
         _ => "pill not-passed",
     }
 }

@@ -4,7 +4,7 @@
 use maud::{Markup, html};
 
 use super::{
-    TELEPHONE, card,
+    PHONE_WIDTH, card,
     parts::{fold, fold_all, header},
     tables::{cell, render_table},
     text::strategies,
@@ -55,7 +55,7 @@ fn sweep(report: &Report, part: &Part) -> Markup {
                                 }
                             }
                             div.card.large { (svg::sweep(lines, CHART_WIDTH)) }
-                            div.card.small { (svg::sweep(lines, TELEPHONE)) }
+                            div.card.small { (svg::sweep(lines, PHONE_WIDTH)) }
                         }
                     }
                 }

@@ -66,7 +66,7 @@ fn short_result(report: &Report) -> String {
     match report.locks().first() {
         _ if report.scenario == "advise" => String::new(),
         Some((outcome, _)) => format!(": {}", outcome.words()),
-        None => format!(": {}", report.subject().badge(report.met())),
+        None => format!(": {}", report.subject().badge(report.result())),
     }
 }
 

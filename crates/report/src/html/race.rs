@@ -10,14 +10,14 @@ use std::collections::BTreeSet;
 use maud::{Markup, html};
 
 use self::commands::Protocol;
-use super::{TELEPHONE, colour, player, prose, section};
+use super::{PHONE_WIDTH, colour, player, prose, section};
 use crate::{
     CheckResult, LockOutcome, Part, Picture, Report, Run, Timeline, counted, narrow,
     sentence::{capitalized, sentence},
     timeline::{ITEM, Lane, SOLD, TOO_MUCH, duration},
 };
-use locklab_locks::{mistake::Mistake, wait::RetryPolicy};
-use locklab_shop::{outcome::Outcome, strategy_key::StrategyKey};
+use locklab_locks::wait::RetryPolicy;
+use locklab_shop::{mistake::Mistake, outcome::Outcome, strategy::StrategyId};
 
 /// The width of a timeline that has another one beside it, in pixels.
 const TIMELINE_WIDTH: i32 = 556;
@@ -38,7 +38,7 @@ pub enum View {
 /// One strategy's part of a report.
 pub struct StrategyRace<'a> {
     scenario: &'a str,
-    strategy: StrategyKey,
+    strategy: StrategyId,
     conditions: &'a str,
     part: &'a Part,
     /// The worst of its runs.
@@ -54,7 +54,7 @@ pub fn is_single_strategy(part: &Part) -> bool {
 }
 
 /// The strategy and the conditions in a part's title.
-fn subject(part: &Part) -> Option<(StrategyKey, &str)> {
+fn subject(part: &Part) -> Option<(StrategyId, &str)> {
     let (name, conditions) = part.title.split_once(": ")?;
     Some((name.parse().ok()?, conditions))
 }
@@ -80,7 +80,7 @@ pub fn summary(report: &Report, parts: &[&Part], view: View) -> Markup {
 /// Renders the details of these parts, and the `others` parts. A file unfolds them if only they
 /// explain why a check did not pass.
 pub fn details(report: &Report, parts: &[&Part], others: &[&Part], is_served: bool) -> Markup {
-    let is_unexplained = report.met() != CheckResult::Yes && report.answer.is_none();
+    let is_unexplained = report.result() != CheckResult::Passed && report.answer.is_none();
     html! {
         details.race-details open[!is_served && is_unexplained] {
             summary { "Numbers and evidence" }
@@ -102,7 +102,7 @@ impl<'a> StrategyRace<'a> {
 
     fn new(report: &'a Report, part: &'a Part) -> Option<Self> {
         let (strategy, conditions) = subject(part)?;
-        let runs = report.runs.0.iter().rev().filter(|run| run.strategy == strategy.row().name);
+        let runs = report.runs.0.iter().rev().filter(|run| run.strategy == strategy.name());
         // A strategy may have several parts, so skip the runs that this part did not record.
         let records = part.evidence.iter().filter_map(|it| it["history"].as_array()).flatten();
         let orders: BTreeSet<&str> = records.filter_map(|it| it["order_id"].as_str()).collect();
@@ -189,7 +189,7 @@ impl<'a> StrategyRace<'a> {
 
     /// What the strategy is, and its name.
     fn heading(&self) -> Markup {
-        let name = self.strategy.row().name;
+        let name = self.strategy.name();
         html! {
             (self.title())
             @if !self.skips_row_lock() { " " code.strategy data-strategy=(name) { "lock=" (name) } }
@@ -230,7 +230,7 @@ impl<'a> StrategyRace<'a> {
                 @let it = Timeline { until_ns: it.from_ns.saturating_add(duration_ns), ..it.clone() };
                 figure.timeline {
                     div.large { (narrow(&it, TIMELINE_WIDTH)) }
-                    div.small { (narrow(&it, TELEPHONE)) }
+                    div.small { (narrow(&it, PHONE_WIDTH)) }
                 }
             }
         }
@@ -254,7 +254,7 @@ impl<'a> StrategyRace<'a> {
                 ("not-passed", format!("{} gave up", counted(buyers, "buyer", "buyers")))
             }
             _ => {
-                let retries = self.retries().filter(|_| outcome == LockOutcome::SoldExactly);
+                let retries = self.retries().filter(|_| outcome == LockOutcome::NoOversell);
                 (colour(outcome), retries.unwrap_or_else(|| capitalized(outcome.words())))
             }
         }
@@ -285,7 +285,8 @@ impl<'a> StrategyRace<'a> {
             },
             None if self.is_stuck() => explanation::stuck(self).to_owned(),
             None => {
-                let failed = self.part.checks.iter().find(|check| check.met != CheckResult::Yes);
+                let failed =
+                    self.part.checks.iter().find(|check| check.result != CheckResult::Passed);
                 failed.map_or_else(|| "Nothing was sold.".to_owned(), |it| sentence(&it.seen))
             }
         }

@@ -141,7 +141,7 @@ pub(super) fn measured<'a>(figures: impl Iterator<Item = &'a Figure>) -> Markup 
     let row = |Figure { name, unit, samples, .. }: &Figure| {
         let numbers = match Summary::of(samples) {
             None => ["unknown", "unknown", "unknown", "0"].map(str::to_owned),
-            Some(Summary { least: min, median, most: max, count }) => {
+            Some(Summary { min, median, max, count }) => {
                 [short(median), short(min), short(max), count.to_string()]
             }
         };

@@ -10,7 +10,7 @@ use locklab_shop::backends::version::ServerVersion;
 
 fn report() -> Report {
     let mut part = Part::new("a <part> & more");
-    part.did("none", Some(LockOutcome::SoldTwice));
+    part.record_outcome("none", Some(LockOutcome::Oversold));
     part.check("it holds", "so it was", true);
     part.unknown("it lasts", "no test </script><script>alert(1)</script> looked");
     part.measure("how long", "ms", vec![1.25, 2.0, 900.0]);
@@ -51,7 +51,7 @@ fn a_page_says_everything() {
 
 #[test]
 fn only_checks_of_user_code_pass_or_are_red() {
-    let results = [CheckResult::Yes, CheckResult::No, CheckResult::Unknown];
+    let results = [CheckResult::Passed, CheckResult::Failed, CheckResult::Inconclusive];
     for (scenario, label, summary, [passed, failed]) in [
         ("check", "PASS", "passed", ["pill right", "pill wrong"]),
         ("check-app", "PASS", "passed", ["pill right", "pill wrong"]),
@@ -142,7 +142,7 @@ fn advice_has_a_code_block_and_says_each_reason_once() {
 #[test]
 fn a_comparison_draws_unsafe_strategies_apart() {
     let mut expired = Part { is_detail: true, ..Part::new("safe: 8 clients") };
-    expired.did("safe", Some(LockOutcome::SoldTwice));
+    expired.record_outcome("safe", Some(LockOutcome::Oversold));
     let best = [["mutex", "–", "400", "1"], ["safe", "–", "200", "1"], ["atomic", "–", "100", "1"]];
     let tables = vec![Table::new("Throughput with the best retry policy", &[""; 4], rows(&best))];
     let groups = ["atomic", "naive, retry=fixed"].map(|name| Group::new(name, vec![1.0]));

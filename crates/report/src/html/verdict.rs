@@ -13,15 +13,18 @@ use crate::{CheckResult, Headline, Report, sentence::capitalized, subject::Subje
 
 pub(super) fn card(report: &Report) -> Markup {
     let subject = report.subject();
-    let met = report.met();
+    let result = report.result();
     // The cards of a race show the outcomes.
     let has_cards = report.parts.iter().any(|part| !part.is_detail && is_single_strategy(part));
     let headlines = if has_cards { Vec::new() } else { report.headlines() };
     let (heading, others) = match (&report.answer, headlines.split_first()) {
         (Some(text), _) => (answer(text), &headlines[..]),
-        (None, Some((Headline { did, first, rest }, others))) => {
+        (None, Some((Headline { outcome, first, rest }, others))) => {
             let first = linked(&capitalized(first));
-            (html! { h2 { span class=(colour(*did)) { (first) ":" } " " (linked(rest)) } }, others)
+            (
+                html! { h2 { span class=(colour(*outcome)) { (first) ":" } " " (linked(rest)) } },
+                others,
+            )
         }
         (None, None) => (html! { h2 { (capitalized(&report.passed())) } }, &headlines[..]),
     };
@@ -30,17 +33,17 @@ pub(super) fn card(report: &Report) -> Markup {
             p.kicker {
                 "Result"
                 @if subject == Subject::UserCode {
-                    span class=(class(met, subject)) {
-                        @if met == CheckResult::Unknown { "INCONCLUSIVE" }
-                        @else { (subject.badge(met)) }
+                    span class=(class(result, subject)) {
+                        @if result == CheckResult::Inconclusive { "INCONCLUSIVE" }
+                        @else { (subject.badge(result)) }
                     }
                 }
             }
             (heading)
             @if !others.is_empty() {
                 ul.outcomes {
-                    @for Headline { did, first, rest } in others {
-                        li { span class={ "pill " (colour(*did)) } { (linked(first)) } " " (linked(rest)) }
+                    @for Headline { outcome, first, rest } in others {
+                        li { span class={ "pill " (colour(*outcome)) } { (linked(first)) } " " (linked(rest)) }
                     }
                 }
             }

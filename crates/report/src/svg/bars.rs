@@ -30,7 +30,7 @@ pub fn draw(groups: &Groups) -> Markup {
         (fit(&group.name, SIZE, NAMES_MAX) + suffix, summary, value, colour)
     });
     let rows: Vec<(String, Option<Summary>, String, &str)> = rows.collect();
-    let ends = rows.iter().filter_map(|row| row.1).flat_map(|it| [it.least, it.most]);
+    let ends = rows.iter().filter_map(|row| row.1).flat_map(|it| [it.min, it.max]);
     let Some(span) = scale::span(ends) else { return placeholder(&groups.title) };
     let names = rows.iter().map(|row| width(&row.0, SIZE)).max().unwrap_or(0) + 24;
     let values = rows.iter().map(|row| width(&row.2, SIZE)).max().unwrap_or(0) + 24;
@@ -55,7 +55,7 @@ pub fn draw(groups: &Groups) -> Markup {
 
 /// The bar and the whisker of a group.
 fn whisker(axis: &Axis, y: i32, summary: &Summary, colour: &str) -> Markup {
-    let Summary { least: min, median, most: max, .. } = *summary;
+    let Summary { min, median, max, .. } = *summary;
     let [zero, min, median, max] = [0.0, min, median, max].map(|value| axis.at(value));
     let upright = |x: i32, half: i32| line(&[(x, y - half), (x, y + half)], INK, 2, None);
     html! {

@@ -4,10 +4,7 @@ use maud::{Markup, html};
 
 use super::shapes::{FAINT, Font, PLAIN, Point, SIZE, line, text, width, wrapped};
 use crate::plural::counted;
-use locklab_shop::{
-    strategy::{StrategyId, details},
-    strategy_key::StrategyKey,
-};
+use locklab_shop::strategy::StrategyId;
 
 /// The height of a row, in pixels.
 const ROW: i32 = 20;
@@ -32,7 +29,7 @@ pub const STROKES: usize = COLOURS.len() * DASHES.len();
 
 /// The colour of a strategy, on pages and dashboards.
 pub fn colour_of(strategy: StrategyId) -> &'static str {
-    details::of(strategy).colour
+    strategy.definition().colour
 }
 
 /// How a line is drawn.
@@ -45,9 +42,9 @@ pub struct Stroke {
 impl Stroke {
     /// The strategy's style if the line is named after one, otherwise a style chosen by `number`.
     pub fn new(number: usize, name: &str) -> Self {
-        match name.parse::<StrategyKey>() {
+        match name.parse::<StrategyId>() {
             Ok(id) => {
-                Self { colour: id.details().colour, dashes: DASHES[id.index() % DASHES.len()] }
+                Self { colour: id.definition().colour, dashes: DASHES[id.index() % DASHES.len()] }
             }
             Err(_) => Self {
                 colour: COLOURS[number % COLOURS.len()],

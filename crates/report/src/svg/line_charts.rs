@@ -153,9 +153,9 @@ fn draw_lines(lines: &Curves, size: Point, vertical: fn((f64, f64)) -> Scale) ->
 /// A line through the median at each x, with a whisker over the range of the points there.
 fn curve(chart: &Chart, points: &[(f64, f64)], stroke: Stroke) -> Markup {
     let columns = points.chunk_by(|one, other| one.0 == other.0).filter_map(|column| {
-        let Summary { least, median, most, .. } =
+        let Summary { min, median, max, .. } =
             Summary::of(&Vec::from_iter(column.iter().map(|it| it.1)))?;
-        Some((chart.x.at(column[0].0), [least, median, most].map(|it| chart.y.at(it))))
+        Some((chart.x.at(column[0].0), [min, median, max].map(|it| chart.y.at(it))))
     });
     let columns: Vec<(i32, [i32; 3])> = columns.collect();
     html! {

@@ -22,9 +22,10 @@ pub(super) fn write(f: &mut fmt::Formatter<'_>, report: &Report, quiet: bool) ->
         let id = format!("failure.{}", trial(check));
         report.parts.iter().position(|part| ids.part(&part.title).is_some_and(|it| it == id))
     };
-    let with_result = |met| report.checks().filter(move |check| check.met == met);
+    let with_result = |result| report.checks().filter(move |check| check.result == result);
     // The parts are in the order in which to fix the mistakes.
-    let mut failed: Vec<_> = with_result(CheckResult::No).map(|it| (position(it), it)).collect();
+    let mut failed: Vec<_> =
+        with_result(CheckResult::Failed).map(|it| (position(it), it)).collect();
     failed.sort_by_key(|(position, _)| *position);
     for (position, check) in &failed {
         write_finding(f, check)?;
@@ -32,10 +33,10 @@ pub(super) fn write(f: &mut fmt::Formatter<'_>, report: &Report, quiet: bool) ->
             write_schedule(f, &report.parts[position])?;
         }
     }
-    for check in with_result(CheckResult::Unknown) {
+    for check in with_result(CheckResult::Inconclusive) {
         write_finding(f, check)?;
     }
-    for (index, check) in with_result(CheckResult::Yes).enumerate() {
+    for (index, check) in with_result(CheckResult::Passed).enumerate() {
         if index == 0 {
             writeln!(f, "\n{bold}Passed{bold:#}")?;
         }
@@ -64,10 +65,10 @@ fn trial(check: &Check) -> &str {
 
 /// Says what happened, and not the claim that it refutes.
 fn write_finding(f: &mut fmt::Formatter<'_>, check: &Check) -> fmt::Result {
-    let style = style(check.met, Subject::UserCode);
+    let style = style(check.result, Subject::UserCode);
     writeln!(f)?;
     write!(f, "{style}")?;
-    wrap(f, 0, &format!("{}: {}", capitalized(check.met.words()), trial(check)))?;
+    wrap(f, 0, &format!("{}: {}", capitalized(check.result.words()), trial(check)))?;
     write!(f, "{style:#}")?;
     let (seen, fix) = check.seen.rsplit_once(" Fix: ").unwrap_or((&check.seen, ""));
     write!(f, "  ")?;

@@ -16,8 +16,7 @@ use locklab_shop::{
     },
     outcome::Outcome,
     stock::ledger::Tally,
-    strategy::Family,
-    strategy_key::StrategyKey,
+    strategy::{Family, StrategyId},
 };
 
 /// The title if no buyer held a lock.
@@ -128,14 +127,16 @@ pub fn without_row_lock(mut timeline: Timeline) -> Timeline {
 
 /// Whether the order's only lock is a row lock.
 fn locks_rows(trace: &Trace<'_>) -> bool {
-    strategy(trace).is_some_and(|id| id.row().family == Family::LockFree && id.row().locks_rows())
+    strategy(trace).is_some_and(|id| {
+        id.definition().family() == Family::LockFree && id.definition().locks_rows()
+    })
 }
 
 fn is_custom(trace: &Trace<'_>) -> bool {
-    strategy(trace).is_some_and(StrategyKey::is_custom)
+    strategy(trace).is_some_and(|it: StrategyId| it.definition().is_custom)
 }
 
-fn strategy(trace: &Trace<'_>) -> Option<StrategyKey> {
+fn strategy(trace: &Trace<'_>) -> Option<StrategyId> {
     trace.invoked()?.0.origin.lock.parse().ok()
 }
 
@@ -193,9 +194,9 @@ fn read_marks<'a>(trace: &'a Trace<'_>) -> impl Iterator<Item = Mark> + 'a {
 /// from sending the atomic statement, until the reply.
 fn lock_free_lane(tally: &Tally, sales: &BTreeMap<i64, u64>, trace: &Trace<'_>) -> Option<Lane> {
     let (invoked, _) = trace.invoked()?;
-    let row = invoked.origin.lock.parse::<StrategyKey>().ok()?.row();
+    let row = invoked.origin.lock.parse::<StrategyId>().ok()?.definition();
     let is_alone = row.steps.contains(&Step::Take) || row.locks_rows();
-    if row.family != Family::LockFree || !is_alone {
+    if row.family() != Family::LockFree || !is_alone {
         return None;
     }
     let span = |from_ns, until_ns| Span { from_ns, until_ns, shade: Shade::Granted };
@@ -250,7 +251,7 @@ fn lane(tally: &Tally, sales: &BTreeMap<i64, u64>, trace: &Trace<'_>) -> Option<
         marks.extend(mistake.map(|mark| Mark { at_ns: from_ns, letter: mark.letter }));
         // A lease expires unless a release, a revocation or a closed connection ended it first. Its
         // last renewed deadline is recorded with its release.
-        let row = lease.origin.lock.parse::<StrategyKey>().map(StrategyKey::row);
+        let row = lease.origin.lock.parse::<StrategyId>().map(StrategyId::definition);
         let may_last = lease.released.is_none()
             && row.is_ok_and(|row| row.renews_leases || row.extends_leases);
         let over = lease.until_ns.filter(|at_ns| !may_last && *at_ns == lease.stood_until());

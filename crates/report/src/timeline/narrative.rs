@@ -2,7 +2,7 @@
 
 use super::{ITEM, Lane, Mark, Shade, Timeline};
 use crate::sentence::sentence;
-use locklab_locks::mistake::Mistake;
+use locklab_shop::mistake::Mistake;
 
 /// How a timeline shows the moment at which a purchase misuses its lock.
 pub(super) struct MistakeMark {

@@ -96,7 +96,7 @@ pub(super) fn announce(config: &Config, lab: &HttpLab, address: SocketAddr) {
         let embedded = lab.embedded_version(*backend);
         let note = embedded.map(|version| format!(" (embedded {version}; stops with Locklab)"));
         banner += &format!("  {name:<9} {location}{}\n", note.unwrap_or_default());
-        if config.counts_anew(*backend) {
+        if config.restarts_fencing_tokens(*backend) {
             let advice = format!("reset products previously sold with lock={name}");
             banner += &format!("            fencing tokens have restarted, so {advice}\n");
         }

@@ -53,7 +53,8 @@ pub(super) async fn serve(config: &Config) -> Result<(), ServerError> {
         let token = [("LOCKLAB_ADMIN_TOKEN", token.to_owned())];
         let group = ProcessGroup {
             config,
-            environment: [config.environment().as_slice(), lab.reach.as_slice(), &token].concat(),
+            environment: [config.environment().as_slice(), lab.child_env.as_slice(), &token]
+                .concat(),
             port: port.address,
             supervisor: http_client::connect_address(supervisor.address),
             fleet: lab.fleet(),

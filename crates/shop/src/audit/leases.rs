@@ -18,7 +18,7 @@ use crate::{
         lease::{HeldLease, Released},
         trace::Traces,
     },
-    strategy_key::StrategyKey,
+    strategy::StrategyId,
 };
 
 /// The counts of double grants and stale holders.
@@ -116,8 +116,8 @@ fn describe_overlap(
 /// Where the lock of a lease is: leases of the same place keep each other out.
 fn lock_backend<'a>(lease: &HeldLease<'a>) -> &'a str {
     let lock = lease.origin.lock;
-    let strategy = lock.parse::<StrategyKey>().ok().filter(|it| !it.has_own_layout());
-    strategy.map_or(lock, |it| it.lock_place())
+    let strategy = lock.parse::<StrategyId>().ok().filter(|it| !it.definition().has_own_layout);
+    strategy.map_or(lock, |it| it.definition().lock_place())
 }
 
 /// Does the same as [`overlaps`] for the validity periods of leases, but only counts pairs of the

@@ -8,8 +8,8 @@ use crate::{
         lease::HeldLease,
         trace::{ConfirmedSale, Trace, Traces},
     },
+    mistake::Mistake,
 };
-use locklab_locks::mistake::Mistake;
 
 /// Adds one finding for each kind of mistake. The stale read may be another order's: a correct
 /// holder also oversells if a purchase ignores its lock.

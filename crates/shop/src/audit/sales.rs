@@ -19,8 +19,7 @@ use crate::{
     },
     history::trace::{ConfirmedSale, End, Read, Trace, Traces},
     stock::ledger::Tally,
-    strategy::Family,
-    strategy_key::StrategyKey,
+    strategy::{Family, StrategyId},
 };
 
 /// What the sales of a history add up to.
@@ -82,9 +81,9 @@ pub(super) fn judge(tally: &Tally, traces: &Traces<'_>, findings: &mut Findings)
 /// The strategy of a confirmed order, if it is the user's own code that has to write the ledger.
 fn custom_seller(trace: &Trace<'_>) -> Option<&'static str> {
     let ended = trace.ended().filter(|_| trace.end() == End::Sold)?;
-    let strategy = ended.origin.lock.parse::<StrategyKey>().ok()?;
-    let row = strategy.row();
-    (strategy.is_custom() && row.family == Family::LockFree).then_some(row.name)
+    let strategy = ended.origin.lock.parse::<StrategyId>().ok()?;
+    let row = strategy.definition();
+    (strategy.definition().is_custom && row.family() == Family::LockFree).then_some(row.name)
 }
 
 /// Returns two numbers of units: those that the store confirmed although the ledger lacks them, and
@@ -188,8 +187,8 @@ fn regressions(tally: &Tally, sales: &[OrderSale<'_, '_>]) -> Vec<String> {
     let mut by_issuer: HashMap<&str, Option<(u64, &OrderSale<'_, '_>)>> = HashMap::new();
     for (sold, is_rolled_back) in sales.iter().zip(rolled_back(tally, sales)) {
         let Some(token) = sold.sale.fencing_token else { continue };
-        let strategy = sold.sale.origin.lock.parse::<StrategyKey>();
-        let issuer = strategy.map_or("", StrategyKey::backend_name);
+        let strategy = sold.sale.origin.lock.parse::<StrategyId>();
+        let issuer = strategy.map_or("", |it| it.definition().backend_name());
         let newest = by_issuer.entry(issuer).or_default();
         match newest.filter(|(newer, _)| token < *newer) {
             None => *newest = Some((token, sold)),

@@ -62,7 +62,7 @@ fn tally(initial: i64, stock: i64, sold: i64) -> Tally {
     Tally { initial, stock, sold }
 }
 
-fn audit_of(tally: &Tally, history: &[Record]) -> Verdict {
+fn audit_of(tally: &Tally, history: &[Record]) -> AuditResult {
     judge(tally, history, history.len() as u64)
 }
 

@@ -7,10 +7,9 @@ use crate::{
         store_clock::StoreClock,
         trace::{Origin, Trace, TracedEvent, Traces},
     },
-    strategy::Expected,
-    strategy_key::StrategyKey,
+    mistake::Mistake,
+    strategy::{Expected, StrategyId},
 };
-use locklab_locks::mistake::Mistake;
 
 /// In a recorded token, separates the owner id from the name of a mistake. Older versions only
 /// compare tokens, so they still read such a history.
@@ -132,7 +131,6 @@ fn lease<'a>(traced: &TracedEvent<'a>, rest: &[TracedEvent<'a>]) -> Option<HeldL
 
 impl HeldLease<'_> {
     /// The mistake that the purchase made when this lease began, if any.
-    #[doc(hidden)]
     #[must_use]
     pub fn mistake(&self) -> Option<Mistake> {
         self.token.split_once(MISTAKE_SEPARATOR)?.1.parse().ok()
@@ -144,9 +142,9 @@ impl HeldLease<'_> {
     #[must_use]
     pub fn stood_until(&self) -> u64 {
         let released = self.released.map(|released| released.since_ns);
-        let lock = self.origin.lock.parse::<StrategyKey>();
+        let lock = self.origin.lock.parse::<StrategyId>();
         let is_session_lock =
-            lock.is_ok_and(|id| id.row().expected == Expected::ExactWhileConnected);
+            lock.is_ok_and(|id| id.definition().expected == Expected::ExactWhileConnected);
         let until = match self.released.map(|released| released.how) {
             _ if !is_session_lock => self.until_ns,
             // A connection that was there to release the lock has held it until then.

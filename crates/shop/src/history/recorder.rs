@@ -22,16 +22,14 @@ use crate::{
     },
     measure::{clock, proc},
     metrics::definitions::HISTORY_DROPPED,
-    order::{ExtendedOrder, lease_owners::LeaseOwners, log::LogRateLimit},
+    mistake::Mistake,
+    order::{Order, lease_owners::LeaseOwners, log::LogRateLimit},
     product::Product,
     run_id::RunId,
     stock::{PendingRecord, ledger::Generation},
-    strategy::server::Store,
-    strategy_key::StrategyKey,
+    strategy::{StrategyId, server::Store},
 };
-use locklab_locks::{
-    lease::suspension::Suspension, metrics::Registry, mistake::Mistake, token::OwnerToken,
-};
+use locklab_locks::{lease::suspension::Suspension, metrics::Registry, token::OwnerToken};
 
 /// How many records may wait to be sent to one store.
 const QUEUE_MAX: usize = 16_384;
@@ -114,10 +112,9 @@ pub fn channel(recording: bool, registry: &Registry) -> (Recorder, Vec<RecorderT
 }
 
 impl Recorder {
-    /// Begins the record of an order. Internal to Locklab.
-    #[doc(hidden)]
+    /// Begins the record of an order.
     #[must_use]
-    pub fn start(&self, order: &ExtendedOrder<'_>) -> OrderRecorder {
+    pub fn start(&self, order: &Order) -> OrderRecorder {
         let products = order.items.iter().map(|item| &item.product);
         let mut recorder = self.attach(order.strategy, &order.id, order.run_id.clone(), products);
         (recorder.store, recorder.releases_on_drop) = (order.store(), true);
@@ -130,7 +127,7 @@ impl Recorder {
     /// Begins a further record of an order that another process has begun, for these products.
     pub(crate) fn attach<'a>(
         &self,
-        strategy: StrategyKey,
+        strategy: StrategyId,
         order_id: &OwnerToken,
         run_id: Option<RunId>,
         products: impl IntoIterator<Item = &'a Product>,
@@ -151,7 +148,7 @@ impl Recorder {
             order_id: order_id.clone(),
             strategy,
             run_id,
-            store: strategy.row().store,
+            store: strategy.definition().store,
             item_logs,
             releases_on_drop: false,
         }
@@ -222,7 +219,7 @@ impl Recorder {
 pub struct OrderRecorder {
     recorder: Recorder,
     order_id: OwnerToken,
-    pub(crate) strategy: StrategyKey,
+    pub(crate) strategy: StrategyId,
     run_id: Option<RunId>,
     store: Store,
     /// One for each item; none if nothing is recorded.
@@ -320,7 +317,7 @@ impl OrderRecorder {
                 clock: clock.into(),
                 // The task that sends it knows.
                 store_clock: None,
-                lock: self.strategy.row().name.into(),
+                lock: self.strategy.name().into(),
                 run_id: self.run_id.clone(),
                 events: std::mem::take(&mut item_log.events),
             };
@@ -372,7 +369,7 @@ mod tests {
     fn events_before_a_reset_are_dropped() {
         let order = Order::of(StrategyId::Safe, Product::default());
         let (recorder, mut tasks) = channel(true, Exporter::default().registry());
-        let mut order_recorder = recorder.start(&(&order).into());
+        let mut order_recorder = recorder.start(&order);
         for generation in ["before", "after"] {
             order_recorder.learn(0, &Generation(generation.to_owned()));
             order_recorder.note(0, EventKind::Read { since_ns: 0, stock: 1, sold: 0 });
@@ -392,7 +389,7 @@ mod tests {
         let crashed = EventKind::Unknown { step: Step::Work };
         for (end, last) in [(Some(crashed), "unknown"), (None, "released")] {
             let (recorder, mut tasks) = channel(true, Exporter::default().registry());
-            let mut order_recorder = recorder.start(&(&order).into());
+            let mut order_recorder = recorder.start(&order);
             let token = OrderRecorder::token(&order.id);
             let fencing_token = None;
             let until_ns = None;

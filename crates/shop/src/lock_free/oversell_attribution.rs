@@ -10,7 +10,7 @@ use crate::{
     metrics::definitions as def,
     product::Item,
     stock::{Stock, ledger::Sold},
-    strategy_key::{StrategyKey, StrategyMap},
+    strategy::{StrategyId, StrategyMap},
 };
 use locklab_locks::metrics::Registry;
 
@@ -19,9 +19,9 @@ pub struct Oversells(StrategyMap<Option<Counter>>);
 
 impl Oversells {
     pub fn new(backends: &Backends, registry: &Registry) -> Self {
-        Self(StrategyMap::from_fn(|id: StrategyKey| {
-            let counter = || def::UNITS_OVERSOLD.counter(registry, &[("lock", id.row().name)]);
-            backends.has(id.row()).then(counter)
+        Self(StrategyMap::from_fn(|id: StrategyId| {
+            let counter = || def::UNITS_OVERSOLD.counter(registry, &[("lock", id.name())]);
+            backends.has(id).then(counter)
         }))
     }
 
@@ -32,7 +32,7 @@ impl Oversells {
     pub async fn count(
         &self,
         stock: &dyn Stock,
-        seller: StrategyKey,
+        seller: StrategyId,
         items: &[Item],
         sales: &[Sold],
     ) {
@@ -42,7 +42,7 @@ impl Oversells {
             if sale.oversold() == 0 {
                 continue;
             }
-            let shares = stock.attribute_oversell_under(seller, product, sale).await;
+            let shares = stock.attribute_oversell(seller, product, sale).await;
             let shares = shares.inspect_err(|error| {
                 tracing::debug!(%product, %error, "could not attribute an oversell");
             });

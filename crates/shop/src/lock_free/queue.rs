@@ -53,7 +53,7 @@ use crate::{
     history::recorder::OrderRecorder,
     lock_free::{Dependencies, LockFreeStrategy},
     order::{
-        ExtendedOrder, Order,
+        Order,
         receipt::{Failure, Receipt, failed_at},
         span,
     },
@@ -103,16 +103,16 @@ impl LockFreeStrategy for Queue {
         self.purchase(order, stock, receipt, recorder, None).await;
     }
 
-    fn execute<'a>(
+    fn sell_observed<'a>(
         &'a self,
-        order: &'a ExtendedOrder<'a>,
+        order: &'a Order,
         stock: &'a dyn Stock,
         receipt: &'a mut Receipt,
         recorder: &'a mut OrderRecorder,
         observer: &'a WaitObserver<'a>,
     ) -> BoxFuture<'a, ()> {
         Box::pin(async move {
-            let observer = order.strategy.has_waiters().then_some(observer);
+            let observer = order.strategy.definition().has_waiters().then_some(observer);
             self.purchase(order, stock, receipt, recorder, observer).await;
             let Some(observer) = observer else { return };
             let result = match &receipt.failure {
@@ -407,7 +407,7 @@ async fn key(order: &Order, stock: &dyn Stock) -> Result<IdempotencyRecord, Fail
         product: product.clone(),
         generation: generation.ok_or_else(|| Failure::Absent(product.clone()))?,
         claim: OwnerToken::random(),
-        order: ExtendedOrder::from(order).fingerprint(),
+        order: order.fingerprint(),
         order_id: order.id.clone(),
         ttl: ANSWER_TTL,
     })

@@ -17,7 +17,7 @@ use crate::{
         attempts::{AttemptResult, Attempts, work},
     },
     order::{
-        ExtendedOrder, Order,
+        Order,
         receipt::{Failure, Receipt, failed_at},
         span,
     },
@@ -27,7 +27,7 @@ use crate::{
         ledger::{ItemResult, Sold, StockSnapshot},
         sql::{Change, ProductRow, ReadMode, Selling, Transaction, look, sell_and_commit},
     },
-    strategy_key::StrategyKey,
+    strategy::StrategyId,
 };
 use locklab_locks::{
     clients::sql::SqlClient,
@@ -61,16 +61,16 @@ impl LockFreeStrategy for Rows {
         self.purchase(order, receipt, recorder, None).await;
     }
 
-    fn execute<'a>(
+    fn sell_observed<'a>(
         &'a self,
-        order: &'a ExtendedOrder<'a>,
+        order: &'a Order,
         _: &'a dyn Stock,
         receipt: &'a mut Receipt,
         recorder: &'a mut OrderRecorder,
         observer: &'a WaitObserver<'a>,
     ) -> BoxFuture<'a, ()> {
         Box::pin(async move {
-            let observer = order.strategy.has_waiters().then_some(observer);
+            let observer = order.strategy.definition().has_waiters().then_some(observer);
             self.purchase(order, receipt, recorder, observer).await;
             if let Some(observer) = observer {
                 observer.record_retries(receipt.retries);
@@ -299,7 +299,7 @@ impl Rows {
     async fn write(
         &self,
         transaction: &mut Transaction,
-        strategy: StrategyKey,
+        strategy: StrategyId,
         order: &Order,
         rows: &[ProductRow],
     ) -> Result<Option<WriteOutcome>, BackendError> {

@@ -73,7 +73,6 @@ impl Exporter {
     }
 
     /// The metrics that the live pages read every second.
-    #[doc(hidden)]
     #[must_use]
     pub fn render_overview(&self) -> String {
         self.recorder.overview.handle().render()

@@ -8,7 +8,7 @@ use std::{
 use parking_lot::Mutex;
 use tokio::time::Instant;
 
-use crate::{product::Product, strategy::StrategyId, strategy_key::StrategyKey};
+use crate::{product::Product, strategy::StrategyId};
 use locklab_locks::token::OwnerToken;
 
 /// How many leases that were left behind are remembered.
@@ -16,7 +16,6 @@ const ABANDONED_MAX: usize = 64;
 
 /// A lease that an order of this server has, or has left behind.
 #[derive(Debug, Clone)]
-#[allow(clippy::disallowed_fields, reason = "the derives read every field")]
 pub struct LeaseOwner {
     /// The token by which the lock service knows the lease.
     pub token: OwnerToken,
@@ -44,8 +43,8 @@ pub struct LeaseOwners(Arc<Mutex<Table>>);
 struct Table {
     next_id: u64,
     /// The leases of in-flight orders. There are no more than purchases in flight.
-    held: BTreeMap<u64, (StrategyKey, LeaseOwner)>,
-    abandoned: VecDeque<(StrategyKey, LeaseOwner)>,
+    held: BTreeMap<u64, LeaseOwner>,
+    abandoned: VecDeque<LeaseOwner>,
 }
 
 impl LeaseOwners {
@@ -53,7 +52,7 @@ impl LeaseOwners {
     /// instead, the lease counts as left behind.
     pub(crate) fn register(
         &self,
-        strategy: StrategyKey,
+        strategy: StrategyId,
         product: &Product,
         token: &OwnerToken,
         order_id: Option<&OwnerToken>,
@@ -61,7 +60,7 @@ impl LeaseOwners {
         let since = Instant::now();
         let owner = LeaseOwner {
             token: token.clone(),
-            strategy: strategy.stand_in(),
+            strategy,
             product: product.clone(),
             order_id: order_id.cloned(),
             since,
@@ -71,20 +70,20 @@ impl LeaseOwners {
         let mut table = self.0.lock();
         let id = table.next_id;
         table.next_id += 1;
-        table.held.insert(id, (strategy, owner));
+        table.held.insert(id, owner);
         drop(table);
         LeaseOwnerGuard { owners: self.clone(), id, since, has_ended: false }
     }
 
     /// Marks a lease as revoked. Its holder is not notified.
     pub fn force(&self, token: &OwnerToken) {
-        for (_, owner) in self.0.lock().held.values_mut().filter(|(_, it)| it.token == *token) {
+        for owner in self.0.lock().held.values_mut().filter(|it| it.token == *token) {
             owner.is_forced = true;
         }
     }
 
     /// The leases of in-flight orders, and then recently abandoned ones, newest first.
-    pub(crate) fn list(&self) -> Vec<(StrategyKey, LeaseOwner)> {
+    pub(crate) fn list(&self) -> Vec<LeaseOwner> {
         let table = self.0.lock();
         table.held.values().rev().chain(table.abandoned.iter().rev()).cloned().collect()
     }
@@ -105,7 +104,7 @@ impl LeaseOwnerGuard {
     /// Whether the lease was revoked. If so, no other order may use it.
     #[must_use]
     pub fn was_forced(&self) -> bool {
-        self.owners.0.lock().held.get(&self.id).is_some_and(|(_, owner)| owner.is_forced)
+        self.owners.0.lock().held.get(&self.id).is_some_and(|owner| owner.is_forced)
     }
 
     /// Unregisters a lease that is not on the product's lock, so that it cannot be revoked as one.
@@ -123,13 +122,13 @@ impl LeaseOwnerGuard {
 impl Drop for LeaseOwnerGuard {
     fn drop(&mut self) {
         let mut table = self.owners.0.lock();
-        if let Some((strategy, owner)) = table.held.remove(&self.id)
+        if let Some(owner) = table.held.remove(&self.id)
             && !self.has_ended
         {
             if table.abandoned.len() >= ABANDONED_MAX {
                 table.abandoned.pop_front();
             }
-            table.abandoned.push_back((strategy, LeaseOwner { is_left: true, ..owner }));
+            table.abandoned.push_back(LeaseOwner { is_left: true, ..owner });
         }
     }
 }
@@ -142,7 +141,7 @@ mod tests {
     fn dropped_guard_marks_its_lease_abandoned() {
         let owners = LeaseOwners::default();
         let product = Product::default();
-        let enter = |token| owners.register(StrategyId::Safe.into(), &product, token, None);
+        let enter = |token| owners.register(StrategyId::Safe, &product, token, None);
         let tokens: Vec<OwnerToken> =
             (0..ABANDONED_MAX + 2).map(|_| OwnerToken::random()).collect();
         let ended = enter(&tokens[0]);
@@ -150,7 +149,7 @@ mod tests {
         ended.end();
         assert_eq!(owners.list().len(), 1);
         tokens[1..].iter().for_each(|token| drop(enter(token)));
-        let all: Vec<_> = owners.list().into_iter().map(|(_, owner)| owner).collect();
+        let all = owners.list();
         assert_eq!((all.len(), all[0].is_left, all[1].is_left), (ABANDONED_MAX + 1, false, true));
         assert_eq!(all[1].token, tokens[ABANDONED_MAX + 1], "the oldest is forgotten");
         drop(active);

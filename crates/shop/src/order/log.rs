@@ -7,14 +7,14 @@ use tokio::time::{Duration, Instant};
 
 use crate::{
     measure::clock::millis,
+    mistake::Mistake,
     order::{
-        ExtendedOrder,
+        Order,
         receipt::{Failure, Receipt},
         span,
     },
     run_id::RunId,
 };
-use locklab_locks::mistake::Mistake;
 
 /// How many lines of one kind there may be within the time of their [`LogRateLimit`].
 const LINES_MAX: u32 = 10;
@@ -48,9 +48,8 @@ impl PurchaseLog {
         Self { slow, failed: LogRateLimit::per_second(), delayed: LogRateLimit::per_second() }
     }
 
-    /// Logs a purchase that has ended, if it failed or was slow. Internal to Locklab.
-    #[doc(hidden)]
-    pub fn record(&self, order: &ExtendedOrder<'_>, receipt: &Receipt) {
+    /// Logs a purchase that has ended, if it failed or was slow.
+    pub fn record(&self, order: &Order, receipt: &Receipt) {
         // These are backend faults, not caused by the request or by contention. A row lock timeout
         // only means a lost race.
         let is_server_error = |it: &&Failure| {
@@ -68,8 +67,8 @@ impl PurchaseLog {
         macro_rules! line {
             ($level:ident, $message:literal) => {
                 tracing::$level!(
-                    lock = order.strategy.row().name,
-                    mistake = order.faults.mistake().map(Mistake::name),
+                    lock = order.strategy.name(),
+                    mistake = order.mistake.map(Mistake::name),
                     %product,
                     outcome = <&str>::from(receipt.outcome),
                     reason = failure.map(tracing::field::display),

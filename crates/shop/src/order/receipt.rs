@@ -30,6 +30,9 @@ pub struct Receipt {
     pub order_id: Option<String>,
     /// What happened to each item, in the sequence of the order.
     pub lines: Vec<ItemResult>,
+    /// Whether the purchase found its lock held, or waited behind another. `None` if no purchase
+    /// waits under this strategy, and for a replay.
+    pub contended: Option<bool>,
     /// Each sale as the ledger recorded it; empty if nothing was sold.
     pub sales: Vec<Sold>,
     /// Whether this is the result of an earlier order with the same idempotency key.

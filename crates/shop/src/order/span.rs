@@ -13,7 +13,7 @@ use tracing::{Level, Span, field::Empty, trace_span};
 use tracing_opentelemetry::OpenTelemetrySpanExt;
 
 use crate::{
-    order::{ExtendedOrder, receipt::Receipt},
+    order::{Order, receipt::Receipt},
     product::Product,
     run_id::RunId,
 };
@@ -31,10 +31,9 @@ pub fn parent(headers: &dyn Extractor) -> Option<Context> {
 }
 
 /// The span of a whole purchase by an HTTP request with this method, as a child of the client's
-/// span. Internal to Locklab.
-#[doc(hidden)]
+/// span.
 #[must_use]
-pub fn request(order: &ExtendedOrder<'_>, method: &str, parent: Option<Context>) -> Span {
+pub fn request(order: &Order, method: &str, parent: Option<Context>) -> Span {
     let span = trace_span!(
         target: TARGET,
         "purchase",
@@ -46,7 +45,7 @@ pub fn request(order: &ExtendedOrder<'_>, method: &str, parent: Option<Context>)
         url.scheme = "http",
         url.path = ROUTE,
         "error.type" = Empty,
-        lock = order.strategy.row().name,
+        lock = order.strategy.name(),
         product = %order.items[0].product,
         order_id = order.id.as_str(),
         run_id = order.run_id.as_ref().map(RunId::as_str),

@@ -47,7 +47,7 @@ impl LockedPurchase<'_> {
     /// Acquires the lock of every item, in turn, within the order's wait timeout. If one lock is
     /// not acquired, all are released, and the result is `None`.
     pub async fn acquire_all(&mut self) -> Option<Vec<ItemLock>> {
-        let Order { items, patience: retry_options, ttl, .. } = &*self.order.base;
+        let Order { items, patience: retry_options, ttl, .. } = self.order;
         let deadline = Instant::now() + retry_options.wait.saturating_sub(self.receipt.wait);
         let mut rng = retry_options.rng();
         loop {
@@ -121,7 +121,7 @@ impl LockedPurchase<'_> {
     /// time of the first lease. An order whose work takes longer than its TTL is let through: no
     /// lease could last for it.
     fn leases_outlast_work(&self, held: &[ItemLock]) -> bool {
-        let Order { delay, ttl, .. } = *self.order.base;
+        let Order { delay, ttl, .. } = *self.order;
         let work = if held.len() > 1 && delay < ttl { delay } else { Duration::ZERO };
         let is_lost = held.iter().any(|held| held.lease.is_lost());
         !is_lost && earliest_expiry(held).is_none_or(|expiry| Instant::now() + work < expiry)
@@ -162,7 +162,7 @@ impl LockedPurchase<'_> {
         // A cart that has a session must not wait behind a request that still needs one.
         let has_session = group.is_some_and(|group| group.held.is_some());
         self.order.patience.policy == RetryPolicy::Fifo
-            && self.order.strategy.row().has_lock()
+            && self.order.strategy.definition().has_lock()
             && !has_session
     }
 
@@ -188,7 +188,7 @@ impl LockedPurchase<'_> {
 
     /// Waits in the FIFO queue until this request may compete for the lock. `None`: timed out.
     async fn fifo_permit(&self, item: usize, until: Instant) -> Option<QueuePermit> {
-        let Order { items, ttl, delay, patience: retry_options, .. } = &*self.order.base;
+        let Order { items, ttl, delay, patience: retry_options, .. } = self.order;
         let needs_own = self.order.needs_own_leases();
         // The TTL that the lock would grant, which may be less than the order asks for.
         let requirements = LeaseRequirements {
@@ -250,7 +250,7 @@ impl LockedPurchase<'_> {
         let result = acquisition.result.as_ref().map(Option::is_some);
         let policy = self.order.patience.policy;
         if let Some(result) = self.observer.record_wait(result, waited)
-            && self.order.strategy.row().has_lock()
+            && self.order.strategy.definition().has_lock()
         {
             self.shop.metrics.record_wait(policy, result, waited);
         }
@@ -265,7 +265,7 @@ impl LockedPurchase<'_> {
         lease: NewLease,
         fifo_permit: Option<QueuePermit>,
     ) -> ItemLock {
-        let Order { id, items, .. } = &*self.order.base;
+        let Order { id, items, .. } = self.order;
         let NewLease { lease, requested_at, is_generation_reused } = lease;
         self.recorder.learn(item, &lease.generation);
         let requested_ns = self.recorder.ns(requested_at);

@@ -13,13 +13,12 @@ use super::{
 };
 use crate::{
     order::{
-        ExtendedOrder,
+        Order,
         receipt::{Failure, failed_at},
     },
     product::Product,
     stock::ledger::Generation,
-    strategy::server::Backend,
-    strategy_key::StrategyKey,
+    strategy::{StrategyId, server::Backend},
 };
 use locklab_locks::{
     error::BackendError,
@@ -126,7 +125,7 @@ impl<'a> LockRequest<'a> {
 
     fn keep_for_retry(&self, generation: Generation) {
         // A purchase with faults or a mistake must not start over, which would repeat them.
-        let may_start_over = self.purchase.order.faults.is_empty();
+        let may_start_over = !self.purchase.order.misbehaves();
         self.last_attempt.lock().generation = may_start_over.then_some(generation);
     }
 
@@ -214,21 +213,21 @@ impl NewLease {
 }
 
 /// The error for a lease that expired before its grant arrived.
-fn late_grant(strategy: StrategyKey) -> BackendError {
-    let session_limit = match strategy.row().backend {
+fn late_grant(strategy: StrategyId) -> BackendError {
+    let session_limit = match strategy.definition().backend {
         Backend::ZooKeeper => ". A lease lasts at most two thirds of --zookeeper-session-timeout",
         _ => "",
     };
     let cause =
         format!("the lease expired before it was granted. Send a longer ttl{session_limit}");
-    BackendError::Contended { backend: strategy.backend_name(), cause: cause.into() }
+    BackendError::Contended { backend: strategy.definition().backend_name(), cause: cause.into() }
 }
 
 impl LastAttempt {
     /// Takes the reply to an attempt, and returns its lease. After `Ok(None)`, the order may retry.
     fn update(
         &mut self,
-        order: &ExtendedOrder<'_>,
+        order: &Order,
         acquired: Result<Acquired, BackendError>,
     ) -> Result<Option<Box<Lease>>, Failure> {
         *self = match acquired {

@@ -17,9 +17,11 @@ use tokio::{
 };
 
 use crate::{
-    order::ExtendedOrder,
-    strategy::server::{Backend, Store},
-    strategy_key::StrategyKey,
+    order::Order,
+    strategy::{
+        StrategyId,
+        server::{Backend, Store},
+    },
 };
 use locklab_locks::{
     error::BackendError,
@@ -39,12 +41,12 @@ const LATENCY_TOLERANCE: u32 = 2;
 const WAIT_MIN: Duration = Duration::from_secs(1);
 
 /// Whether the next attempt of this task must be admitted.
-pub(super) fn applies_to(strategy: StrategyKey) -> bool {
-    let row = strategy.row();
+pub(super) fn applies_to(strategy: StrategyId) -> bool {
+    let row = strategy.definition();
     // Redis is faster than Locklab, so a wait here would report Locklab's delay as the lock's.
     let uses_only_redis = row.backend == Backend::Redis
         && row.store == Store::Redis
-        && strategy.own_backend().is_none();
+        && strategy.definition().own_backend.is_none();
     !uses_only_redis && pacing::is_active()
 }
 
@@ -98,7 +100,7 @@ impl AttemptLimit {
     /// Dropping the future leaves the queue.
     pub(super) async fn admit(
         &self,
-        order: &ExtendedOrder<'_>,
+        order: &Order,
         queue: Option<&Name>,
         until: Instant,
         has_met_holder: bool,
@@ -122,7 +124,10 @@ impl AttemptLimit {
             }
             let reason =
                 "too many lock requests are queued. Use fewer clients, or send a longer `wait`";
-            return Err(BackendError::no_capacity(order.strategy.backend_name(), reason));
+            return Err(BackendError::no_capacity(
+                order.strategy.definition().backend_name(),
+                reason,
+            ));
         };
         Ok(Some(Box::new(Admitted { permit: Some(permit), _place: place })))
     }
@@ -263,7 +268,6 @@ mod tests {
     async fn backend_queue_stays_short() {
         let limit = AttemptLimit::default();
         let order = Order::of(StrategyId::Etcd, Name::default());
-        let order = ExtendedOrder::from(&order);
         let [hot, other]: [Name; 2] = ["hot", "other"].map(|name| name.parse().unwrap());
         let until = Instant::now() + WAIT_MIN;
         let admit = |name| limit.admit(&order, name, until, false);
@@ -283,7 +287,6 @@ mod tests {
     async fn limit_is_not_blamed_for_a_held_lock() {
         let limit = AttemptLimit::default();
         let order = Order::of(StrategyId::Redlock, Name::default());
-        let order = ExtendedOrder::from(&order);
         let _permits = join_all((0..LIMIT_MIN).map(|_| limit.acquire())).await;
         let retry = limit.admit(&order, None, Instant::now(), true).await;
         assert!(retry.is_ok_and(|admitted| admitted.is_none()));

@@ -3,7 +3,7 @@
 
 use parking_lot::Mutex;
 
-use crate::{order::ExtendedOrder, product::Product, strategy_key::StrategyKey};
+use crate::{order::Order, product::Product, strategy::StrategyId};
 use locklab_locks::name::Name;
 
 /// The number of buyers is bounded, because `fenced` keeps a counter for every lock name.
@@ -26,7 +26,7 @@ struct Table {
 #[derive(Clone)]
 pub(super) struct BuyerLock {
     pub name: Name,
-    pub strategy: StrategyKey,
+    pub strategy: StrategyId,
     /// What the purchase buys.
     pub products: Vec<Product>,
     /// Whether the purchase has ended without a confirmed release.
@@ -43,7 +43,7 @@ impl Default for BuyerLocks {
 impl BuyerLocks {
     /// Assigns a free buyer to an order, or else one whose lock was left behind. If all are in use,
     /// the order shares a buyer.
-    pub fn assign(&self, order: &ExtendedOrder<'_>) -> Buyer<'_> {
+    pub fn assign(&self, order: &Order) -> Buyer<'_> {
         let mut table = self.table.lock();
         let next = table.next;
         let find = |accepts: fn(&Option<BuyerLock>) -> bool| {
@@ -117,11 +117,11 @@ mod tests {
     fn buyers_are_shared_neither_by_processes_nor_with_a_lock_left_behind() {
         let order = Order::of(StrategyId::Naive, Product::default());
         let locks = BuyerLocks::default();
-        let left = locks.assign(&(&order).into()).name.clone();
+        let left = locks.assign(&order).name.clone();
         let mut names = BTreeSet::new();
         for process in [&locks, &BuyerLocks::default()] {
             for _ in 0..2 * BUYERS {
-                let buyer = process.assign(&(&order).into());
+                let buyer = process.assign(&order);
                 names.insert(buyer.name.clone());
                 buyer.released();
             }

@@ -16,8 +16,7 @@ use tokio::time::{Duration, Instant};
 use crate::{
     metrics::definitions as def,
     product::{Item, Product},
-    strategy::Family,
-    strategy_key::{StrategyKey, StrategyMap},
+    strategy::{Family, StrategyId, StrategyMap},
 };
 use locklab_locks::metrics::{NOWHERE, Registry};
 
@@ -37,13 +36,15 @@ pub(super) struct LockRegistries<'a> {
 }
 
 impl<'a> LockRegistries<'a> {
-    pub(super) fn new(registry: &'a Registry, id: StrategyKey) -> Self {
+    pub(super) fn new(registry: &'a Registry, id: StrategyId) -> Self {
         let registry_if = |applies| if applies { registry } else { &**NOWHERE };
-        let has_leases = id.row().family == Family::Lock;
+        let has_leases = id.definition().family() == Family::Lock;
         Self {
             leases: registry_if(has_leases),
-            holders: registry_if(has_leases || id.has_waiters() && id.row().locks_rows()),
-            waiters: registry_if(has_leases || id.has_waiters()),
+            holders: registry_if(
+                has_leases || id.definition().has_waiters() && id.definition().locks_rows(),
+            ),
+            waiters: registry_if(has_leases || id.definition().has_waiters()),
         }
     }
 }
@@ -87,10 +88,10 @@ struct ProductContention {
 
 impl ContentionTracker {
     /// Starts every series at 0. `of` names the registry for the series of each strategy.
-    pub(crate) fn with_registries<'a>(of: impl Fn(StrategyKey) -> &'a Registry) -> Self {
-        let contention = |id: StrategyKey| {
+    pub(crate) fn with_registries<'a>(of: impl Fn(StrategyId) -> &'a Registry) -> Self {
+        let contention = |id: StrategyId| {
             let LockRegistries { holders: registry, waiters, .. } = LockRegistries::new(of(id), id);
-            let lock = [("lock", id.row().name)];
+            let lock = [("lock", id.name())];
             Arc::new(StrategyContention {
                 by_product: Mutex::default(),
                 waiters: def::LOCK_WAITERS.gauge(waiters, &lock),
@@ -105,13 +106,12 @@ impl ContentionTracker {
         Self { strategies: StrategyMap::from_fn(contention) }
     }
 
-    pub(crate) fn of(&self, strategy: StrategyKey) -> &Arc<StrategyContention> {
+    pub(crate) fn of(&self, strategy: StrategyId) -> &Arc<StrategyContention> {
         &self.strategies[strategy]
     }
 
     /// How many requests of a product wait for its locks on this instance, and how many are in
-    /// their critical sections, under all strategies. Internal to Locklab.
-    #[doc(hidden)]
+    /// their critical sections, under all strategies.
     #[must_use]
     pub fn total(&self, product: &Product) -> (u32, u32) {
         let counts = self.strategies.values().map(|contention| contention.at(product));
@@ -317,7 +317,7 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn short_overlaps_and_peaks_are_recorded() {
         let (recorder, presence) = presence();
-        let safe = presence.of(StrategyKey::default());
+        let safe = presence.of(StrategyId::default());
         let [items, others] = ["default", "other"]
             .map(|product| [Item { product: product.parse().unwrap(), quantity: 1 }]);
         let first = safe.enter(&items);
@@ -345,7 +345,7 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn handoff_is_measured_only_with_waiters() {
         let (recorder, presence) = presence();
-        let safe = presence.of(StrategyKey::default());
+        let safe = presence.of(StrategyId::default());
         let product = Product::default();
         let count = "locklab_lock_handoff_seconds_count{lock=\"safe\"}";
         safe.free(&product);
@@ -367,7 +367,7 @@ mod tests {
     fn waiter_meets_only_holders_during_its_wait() {
         let (_, presence) = presence();
         let product = Product::default();
-        let wait = || presence.of(StrategyKey::default()).wait(&product);
+        let wait = || presence.of(StrategyId::default()).wait(&product);
         let [first, second] = [wait(), wait()];
         assert!(!first.has_met_holder(), "another waiter is not a holder");
         let holding = first.hold();

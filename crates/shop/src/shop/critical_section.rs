@@ -76,7 +76,7 @@ impl<'a> LockedPurchase<'a> {
     /// Reads the stock of every item into the receipt. Returns `None` if an item is sold out.
     /// Fails with [`Failure::Reset`] if a lock in `held` has reused a generation that has ended.
     pub async fn read(&mut self, held: &[ItemLock]) -> Result<Option<StockAccess<'a>>, Failure> {
-        let Order { items, faults, .. } = &*self.order.base;
+        let Order { items, faults, .. } = self.order;
         let mut access = self.stock_access().await?;
         faults.inject(Step::Read).await.map_err(failed_at(Step::Read))?;
         let mut is_sold_out = false;
@@ -109,7 +109,7 @@ impl<'a> LockedPurchase<'a> {
 
     /// Simulates the work between the read and the write, such as a payment.
     pub async fn work(&mut self, held: &[ItemLock]) -> Result<(), Failure> {
-        let Order { delay, faults, .. } = &*self.order.base;
+        let Order { delay, faults, .. } = self.order;
         faults.inject(Step::Work).await.map_err(failed_at(Step::Work))?;
         if faults.longest_pause().max(*delay) >= FLUSH_BEFORE_WORK {
             self.recorder.flush();
@@ -172,7 +172,7 @@ impl<'a> LockedPurchase<'a> {
     /// Enters the critical section: counts the purchase as inside it until the guard is dropped,
     /// and gives the store the fencing tokens of `held`.
     pub async fn enter(&mut self, held: &[ItemLock]) -> Result<Inside<'a>, Failure> {
-        let Order { items, faults, .. } = &*self.order.base;
+        let Order { items, faults, .. } = self.order;
         let inside = self.shop.metrics.presence.of(self.order.strategy).enter(items);
         faults.inject(Step::AfterAcquire).await.map_err(failed_at(Step::AfterAcquire))?;
         self.register_fencing_tokens(held).await?;
@@ -181,8 +181,8 @@ impl<'a> LockedPurchase<'a> {
 
     /// Chooses how the order reads and writes: with plain commands, or with locked rows.
     async fn stock_access(&self) -> Result<StockAccess<'a>, Failure> {
-        let Order { faults, .. } = &*self.order.base;
-        let Some(rows) = self.rows.filter(|_| self.order.strategy.row().locks_rows()) else {
+        let Order { faults, .. } = self.order;
+        let Some(rows) = self.rows.filter(|_| self.order.strategy.definition().locks_rows()) else {
             return Ok(StockAccess::Plain(self.stock));
         };
         faults.inject(Step::LockRow).await.map_err(failed_at(Step::LockRow))?;
@@ -191,8 +191,8 @@ impl<'a> LockedPurchase<'a> {
         // Without a working lock, all purchases of a product could wait for its row, each on a
         // connection.
         let is_unserialized =
-            faults.mistake().is_some() || (is_locked && self.receipt.degraded.is_some());
-        let unserialized = is_unserialized.then_some(&*self.order.base);
+            self.order.mistake.is_some() || (is_locked && self.receipt.degraded.is_some());
+        let unserialized = is_unserialized.then_some(self.order);
         let deadline = Instant::now() + self.remaining_wait();
         StockAccess::begin_transaction(rows, deadline, read_mode, unserialized)
             .await
@@ -215,7 +215,7 @@ impl<'a> LockedPurchase<'a> {
     /// is read, so that no older holder can change what was read. Fails if the store already
     /// rejects this holder.
     async fn register_fencing_tokens(&mut self, held: &[ItemLock]) -> Result<(), Failure> {
-        let Order { items, faults, .. } = &*self.order.base;
+        let Order { items, faults, .. } = self.order;
         for (item, held) in held.iter().enumerate() {
             let Some(token) = held.lease.fencing_token() else { continue };
             self.receipt.lines[item].fencing_token = Some(token);
@@ -229,7 +229,7 @@ impl<'a> LockedPurchase<'a> {
             let generation = &held.lease.generation;
             let is_accepted = self
                 .stock
-                .register_token_under(self.order.strategy, product, generation, token)
+                .register_fencing_token(self.order.strategy, product, generation, token)
                 .await;
             if !faults.reply(Step::RaiseBar, is_accepted).map_err(failed_at(Step::RaiseBar))? {
                 return Err(Failure::Barred);
@@ -278,7 +278,7 @@ impl<'a> LockedPurchase<'a> {
         access: StockAccess<'_>,
         held: &mut [ItemLock],
     ) -> Result<WriteOutcome, BackendError> {
-        let Order { id, items, key, faults, .. } = &*self.order.base;
+        let Order { id, items, key, faults, .. } = self.order;
         faults.inject(Step::Write).await?;
         if let Some(key) = key
             && held[key.item].lease.generation != key.generation

@@ -13,7 +13,7 @@ use std::ops::{Deref, DerefMut};
 
 use tokio::time::{Duration, Instant};
 
-use crate::{product::Product, stock::ledger::Generation, strategy_key::StrategyKey};
+use crate::{product::Product, stock::ledger::Generation, strategy::StrategyId};
 use locklab_locks::{
     lease::{Lease, renewal::HOLD_TTLS_MAX},
     wait::fifo::{FifoPermit, FifoQueues},
@@ -23,9 +23,9 @@ use locklab_locks::{
 pub const HAND_OVERS_MAX: u32 = 16;
 
 /// The FIFO queues of this server, one for each strategy and product.
-pub type LockQueues = FifoQueues<(StrategyKey, Product), LeaseRequirements, TransferableLease>;
+pub type LockQueues = FifoQueues<(StrategyId, Product), LeaseRequirements, TransferableLease>;
 /// The permit of the waiter at the head of the queue.
-pub type QueuePermit = FifoPermit<(StrategyKey, Product), LeaseRequirements, TransferableLease>;
+pub type QueuePermit = FifoPermit<(StrategyId, Product), LeaseRequirements, TransferableLease>;
 
 /// What the next waiter needs of a lease.
 pub struct LeaseRequirements {

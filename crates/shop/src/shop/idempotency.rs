@@ -7,7 +7,7 @@ use tokio::time::{self, Duration, Instant};
 use super::Shop;
 use crate::{
     order::{
-        ExtendedOrder, Order,
+        Order,
         receipt::{Failure, Receipt, failed_at},
     },
     outcome::Outcome,
@@ -40,32 +40,28 @@ impl Shop {
     /// An order that got no result because a backend failed may be retried. If the first order did
     /// sell, the second gets its result, and sells nothing.
     ///
-    /// Returns what [`Self::execute`] does. Internal to Locklab.
-    ///
     /// # Cancellation
     /// Dropping the future passes a lease that may be held to the release task, which releases it.
     /// A write that has been sent is not recalled. Requests with the same key see the order as in
     /// flight until its maximum duration has passed.
-    #[doc(hidden)]
-    pub fn execute_idempotent<'a>(
+    pub fn purchase_idempotent<'a>(
         &'a self,
-        order: &'a mut ExtendedOrder<'_>,
+        order: &'a mut Order,
         name: IdempotencyKey,
-    ) -> BoxFuture<'a, (Receipt, Option<bool>)> {
+    ) -> BoxFuture<'a, Receipt> {
         Box::pin(async move {
             let started = Instant::now();
             let stock = match self.stock(order.store()) {
                 Ok(stock) => stock,
-                Err(_) => return self.execute(order).await,
+                Err(_) => return self.purchase(order).await,
             };
             let ttl = ANSWER_TTL.min(self.keep);
             let mut is_contended = false;
             let mut receipt = match begin(stock, order, name, ttl).await {
                 Ok((key, None)) => {
-                    let base = order.base.to_mut();
-                    base.key = Some(key);
+                    order.key = Some(key);
                     // One deadline covers the wait for the original, and that for the lock.
-                    base.patience.wait = base.patience.wait.saturating_sub(started.elapsed());
+                    order.patience.wait = order.patience.wait.saturating_sub(started.elapsed());
                     let observer = self.observer(order);
                     let receipt = self.sell(order, &observer).await;
                     is_contended = observer.is_contended();
@@ -105,7 +101,7 @@ impl Shop {
 /// if there is one.
 async fn begin(
     stock: &dyn Stock,
-    order: &ExtendedOrder<'_>,
+    order: &Order,
     name: IdempotencyKey,
     ttl: Duration,
 ) -> Result<(IdempotencyRecord, Option<StoredResult>), Failure> {
@@ -181,11 +177,11 @@ async fn back_off(order: &Order, deadline: Instant, backoff: &mut Duration) -> R
 }
 
 /// The longest time that the order may take, from its own limits.
-fn duration_max(order: &ExtendedOrder<'_>) -> Duration {
+fn duration_max(order: &Order) -> Duration {
     let retry_options = &order.patience;
     // Strategies without a lock may wait too: for a row, or in the queue.
     let waits = retry_options.policy != RetryPolicy::None
-        || order.strategy.row().family == Family::LockFree;
+        || order.strategy.definition().family() == Family::LockFree;
     let wait = if waits { retry_options.wait } else { Duration::ZERO };
     wait + order.delay + order.ttl
 }

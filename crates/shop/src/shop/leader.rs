@@ -95,13 +95,13 @@ impl Shop {
     ) -> Result<Option<(Generation, Lease)>, BackendError> {
         let retry_options = &order.patience;
         let product = &order.items[0].product;
-        let stock = self.stock(order.stand_in().row().store)?;
+        let stock = self.stock(order.strategy.definition().store)?;
         let options = order.lease_options();
         let stock = &stock;
         let options = &options;
         let attempt = |limit| async move {
             let Some(generation) = stock.generation(product).await? else { return Ok(None) };
-            let scoped = lock_scope::scoped(manager, order.stand_in(), generation.lineage());
+            let scoped = lock_scope::scoped(manager, order.strategy, generation.lineage());
             let manager = scoped.as_deref().unwrap_or(manager);
             Ok(match manager.attempt(product, options, limit).await? {
                 Acquired::Lease(lease) => Some((generation, *lease)),
@@ -119,11 +119,11 @@ impl Shop {
         mut lease: Lease,
         on_event: &mut impl FnMut(LeaderEvent),
     ) -> Result<(), BackendError> {
-        let stock = self.stock(order.stand_in().row().store)?;
+        let stock = self.stock(order.strategy.definition().store)?;
         let epoch = lease.fencing_token();
         if let Some(epoch) = epoch
             && !stock
-                .register_token_under(order.stand_in(), &order.items[0].product, generation, epoch)
+                .register_fencing_token(order.strategy, &order.items[0].product, generation, epoch)
                 .await?
         {
             // The store has already seen a newer leader. It may keep rejecting, as it does after
@@ -168,9 +168,9 @@ impl Shop {
     ) -> Result<Outcome, BackendError> {
         let item = &order.items[0];
         let product = &item.product;
-        let stock = self.stock(order.stand_in().row().store)?;
+        let stock = self.stock(order.strategy.definition().store)?;
         let job = Order { id: OwnerToken::random(), ..order.clone() };
-        let mut recorder = self.recorder.start(&(&job).into());
+        let mut recorder = self.recorder.start(&job);
         recorder.learn(0, generation);
         let since_ns = recorder.now();
         note_grant(&mut recorder, 0, lease, since_ns);
@@ -185,7 +185,7 @@ impl Shop {
         let fencing_token = lease.fencing_token();
         let sale = Sale { product, generation, read: snapshot.stock, quantity, fencing_token };
         lease.write_begins();
-        let written = stock.write_under(order.stand_in(), &job.id, &[sale], None).await;
+        let written = stock.write_under(order.strategy, &job.id, &[sale], None).await;
         if !written.as_ref().is_err_and(BackendError::is_unknown) {
             // A write that was rejected will not land, and the next leader need not wait for it.
             lease.write_ended();

@@ -12,10 +12,7 @@ use tokio::{
 use utoipa::ToSchema;
 
 use super::{Shop, factory::StrategyImpl};
-use crate::{
-    order::lease_owners::LeaseOwner, product::Product, strategy::StrategyId,
-    strategy_key::StrategyKey,
-};
+use crate::{order::lease_owners::LeaseOwner, product::Product, strategy::StrategyId};
 use locklab_locks::{
     lease::manager::LockManager,
     lock::holders::{Holder, NAMES_MAX},
@@ -27,12 +24,13 @@ const QUERY_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// A lock that is currently held.
 #[derive(Debug, Clone)]
-#[allow(clippy::disallowed_fields, reason = "the derives read every field")]
 pub struct HeldLock {
     /// The product that is locked. For a buyer's lock, the product that is being bought.
     pub product: Product,
     /// The strategies that use this lock.
     pub strategies: Vec<StrategyId>,
+    /// The strategy of the holder, if this instance knows it.
+    pub strategy: Option<StrategyId>,
     /// The name of the lock at its lock service.
     pub name: String,
     /// The holder, as reported by the lock service.
@@ -65,7 +63,7 @@ pub enum HolderKind {
 /// Locks whose holders could not be read.
 #[derive(Debug, Clone, Serialize, ToSchema)]
 #[schema(as = UnseenReply)]
-pub struct Unseen {
+pub struct LookupFailure {
     /// The strategies that use these locks.
     #[schema(value_type = Vec<String>)]
     pub strategies: Vec<StrategyId>,
@@ -74,54 +72,34 @@ pub struct Unseen {
     pub reason: String,
 }
 
-/// Who holds the locks of some products. Internal to Locklab.
-#[doc(hidden)]
+/// Who holds the locks of some products.
 pub struct LockListing {
     /// When the lock services were queried.
     pub asked: Instant,
     /// How many products were queried.
     pub products: usize,
     /// The held locks, in the order of the products.
-    pub held: Vec<ListedLock>,
+    pub held: Vec<HeldLock>,
     /// The locks whose state is unknown.
     pub unseen: Vec<LookupFailure>,
-}
-
-/// A [`HeldLock`] with the keys of its strategies. Internal to Locklab.
-#[doc(hidden)]
-pub struct ListedLock {
-    pub lock: HeldLock,
-    /// The strategy of the holder, if this instance knows it.
-    pub strategy: Option<StrategyKey>,
-    /// The strategies that use this lock.
-    pub strategies: Vec<StrategyKey>,
-}
-
-/// Like [`Unseen`], for any strategy. Internal to Locklab.
-#[doc(hidden)]
-#[derive(Debug, Clone, Serialize)]
-pub struct LookupFailure {
-    pub strategies: Vec<StrategyKey>,
-    pub reason: String,
 }
 
 impl LookupFailure {
     /// Whether it only adds the names of added strategies to an earlier failure of their backend.
     fn repeats(&self, earlier: &[Self]) -> bool {
         let has_failed = |backend| {
-            earlier.iter().flat_map(|it| &it.strategies).any(|it| it.backend_name() == backend)
+            earlier
+                .iter()
+                .flat_map(|it| &it.strategies)
+                .any(|it| it.definition().backend_name() == backend)
         };
-        self.strategies.iter().all(|it| it.is_added() && has_failed(it.backend_name()))
+        self.strategies.iter().all(|it| it.is_added() && has_failed(it.definition().backend_name()))
     }
-}
-
-pub(crate) fn stand_ins(strategies: &[StrategyKey]) -> Vec<StrategyId> {
-    StrategyId::all().filter(|id| strategies.iter().any(|it| it.stand_in() == *id)).collect()
 }
 
 /// Strategies that share their locks, and so exclude each other.
 struct LockGroup<'a> {
-    strategies: Vec<StrategyKey>,
+    strategies: Vec<StrategyId>,
     manager: &'a Arc<LockManager>,
     /// The lock service, and its name for the lock of the default product. Strategies share their
     /// locks if both are equal.
@@ -136,11 +114,10 @@ pub(super) type SnapshotCache = Mutex<Option<Arc<LockListing>>>;
 
 impl Shop {
     /// The lock holders of the products recently requested at this server. The snapshot is never
-    /// older than this call. Internal to Locklab.
+    /// older than this call.
     ///
     /// # Cancellation
     /// Safe: the next waiting caller repeats the query.
-    #[doc(hidden)]
     pub fn list_locks(&self) -> BoxFuture<'_, Arc<LockListing>> {
         Box::pin(async move {
             let asked = Instant::now();
@@ -161,11 +138,10 @@ impl Shop {
     }
 
     /// Returns the holders of a product's locks. Calls are serialized, because lock services may
-    /// need a connection for this that purchases need as well. Internal to Locklab.
+    /// need a connection for this that purchases need as well.
     ///
     /// # Cancellation
     /// Safe: nothing is changed.
-    #[doc(hidden)]
     pub fn list_locks_of<'a>(&'a self, product: &'a Product) -> BoxFuture<'a, LockListing> {
         Box::pin(async move {
             let _guard = self.last_snapshot.lock().await;
@@ -177,9 +153,9 @@ impl Shop {
     /// service is asked.
     pub(super) async fn holders_for_strategy(
         &self,
-        strategy: StrategyKey,
+        strategy: StrategyId,
         products: &[Product],
-    ) -> (Vec<ListedLock>, Vec<LookupFailure>) {
+    ) -> (Vec<HeldLock>, Vec<LookupFailure>) {
         let _guard = self.last_snapshot.lock().await;
         match self.groups().into_iter().find(|group| group.strategies.contains(&strategy)) {
             Some(group) => group.snapshot(self, products).await,
@@ -213,7 +189,7 @@ impl Shop {
             locks.unseen.extend(unseen);
         }
         locks.unseen.extend(self.uninspectable());
-        locks.held.sort_by(|one, other| one.lock.product.cmp(&other.lock.product));
+        locks.held.sort_by(|one, other| one.product.cmp(&other.product));
         locks
     }
 
@@ -221,7 +197,7 @@ impl Shop {
     fn uninspectable(&self) -> Option<LookupFailure> {
         let opaque = self.strategies.entries().filter(|(id, strategy_impl)| {
             let StrategyImpl::Lock(manager) = strategy_impl else { return false };
-            id.is_custom() && manager.lock().holders().is_none()
+            id.definition().is_custom && manager.lock().holders().is_none()
         });
         let strategies = Vec::from_iter(opaque.map(|(id, _)| id));
         let reason = "`Lock::holders` is not implemented".to_owned();
@@ -234,7 +210,7 @@ impl Shop {
         for (id, strategy_impl) in self.strategies.entries() {
             let StrategyImpl::Lock(manager) = strategy_impl else { continue };
             let Some(holders) = manager.lock().holders() else { continue };
-            let place = (id.backend_name(), holders.called(&Product::default()));
+            let place = (id.definition().backend_name(), holders.called(&Product::default()));
             match groups.iter_mut().find(|group| group.place == place) {
                 Some(group) => group.strategies.push(id),
                 None => groups.push(LockGroup { strategies: vec![id], manager, place }),
@@ -245,11 +221,11 @@ impl Shop {
 }
 
 impl LockGroup<'_> {
-    /// The strategies to list for this lock. Released clients know no added strategy, so one is
-    /// listed only if it holds the lock, or if no other strategy uses the lock.
-    fn listed(&self, holder: Option<StrategyKey>) -> Vec<StrategyKey> {
-        let has_released = self.strategies.iter().any(|it| !it.is_added());
-        let is_listed = |it: &StrategyKey| !has_released || !it.is_added() || Some(*it) == holder;
+    /// The strategies to list for this lock. An added strategy is listed only if it holds the
+    /// lock, or if no standard strategy uses the lock.
+    fn listed(&self, holder: Option<StrategyId>) -> Vec<StrategyId> {
+        let has_standard = self.strategies.iter().any(|it| !it.is_added());
+        let is_listed = |it: &StrategyId| !has_standard || !it.is_added() || Some(*it) == holder;
         self.strategies.iter().copied().filter(is_listed).collect()
     }
 
@@ -258,21 +234,17 @@ impl LockGroup<'_> {
         &self,
         shop: &Shop,
         products: &[Product],
-    ) -> (Vec<ListedLock>, Vec<LookupFailure>) {
+    ) -> (Vec<HeldLock>, Vec<LookupFailure>) {
         let mut errors = QueryErrors::new();
         let found = self.query_holders(products, &mut errors).await;
         let owners = shop.recorder.lease_owners().list();
-        let mut held: Vec<ListedLock> = found
+        let mut held: Vec<HeldLock> = found
             .into_iter()
             .map(|(product, holder)| self.held(shop, product, holder, &owners))
             .collect();
         let is_foreign = |lock: &HeldLock| lock.kind == HolderKind::Foreign;
-        let foreign: Vec<Product> = held
-            .iter()
-            .map(|it| &it.lock)
-            .filter(|lock| is_foreign(lock))
-            .map(|lock| lock.product.clone())
-            .collect();
+        let foreign: Vec<Product> =
+            held.iter().filter(|lock| is_foreign(lock)).map(|lock| lock.product.clone()).collect();
         if !foreign.is_empty() {
             // Most leases last for a millisecond, so a lease of this server may have ended before
             // it was looked up. It then looks foreign. A holder that still has the lock when asked
@@ -282,7 +254,7 @@ impl LockGroup<'_> {
                 let now = found.iter().find(|(product, _)| **product == lock.product);
                 now.is_some_and(|(_, holder)| holder.owner == lock.holder.owner)
             };
-            held.retain(|ListedLock { lock, .. }| !is_foreign(lock) || is_unchanged(lock));
+            held.retain(|lock| !is_foreign(lock) || is_unchanged(lock));
         }
         let unseen = errors.into_iter().map(|(mut reason, of)| {
             if of.len() < products.len() {
@@ -295,7 +267,7 @@ impl LockGroup<'_> {
     }
 
     /// The buyers' locks that this server's purchases of these products took with `wrong-key`.
-    async fn buyer_locks(&self, shop: &Shop, products: &[Product]) -> Vec<ListedLock> {
+    async fn buyer_locks(&self, shop: &Shop, products: &[Product]) -> Vec<HeldLock> {
         let mut buyers = shop.buyer_locks.all();
         buyers.retain(|buyer| {
             self.strategies.contains(&buyer.strategy)
@@ -308,9 +280,8 @@ impl LockGroup<'_> {
             held.extend(found.into_iter().filter_map(|(name, holder)| {
                 let buyer = buyers.iter().find(|buyer| buyer.name == *name)?;
                 let mut listed = self.held(shop, name, holder, &[]);
-                listed.lock.product =
-                    buyer.products.iter().find(|it| products.contains(it))?.clone();
-                listed.lock.kind =
+                listed.product = buyer.products.iter().find(|it| products.contains(it))?.clone();
+                listed.kind =
                     if buyer.is_left { HolderKind::LeftBehind } else { HolderKind::Order };
                 listed.strategies = self.listed(Some(buyer.strategy));
                 Some(listed)
@@ -353,14 +324,14 @@ impl LockGroup<'_> {
         shop: &Shop,
         product: &Product,
         holder: Holder,
-        owners: &[(StrategyKey, LeaseOwner)],
-    ) -> ListedLock {
+        owners: &[LeaseOwner],
+    ) -> HeldLock {
         let lock = self.manager.lock().holders();
         let owns = |token: &OwnerToken| {
             lock.and_then(|lock| lock.owner(token)).as_ref() == Some(&holder.owner)
         };
-        let owner = owners.iter().find(|(_, it)| it.product == *product && owns(&it.token));
-        let (strategy, holding) = owner.cloned().unzip();
+        let holding = owners.iter().find(|it| it.product == *product && owns(&it.token)).cloned();
+        let strategy = holding.as_ref().map(|it| it.strategy);
         let kind = match &holding {
             Some(LeaseOwner { is_left: true, .. }) => HolderKind::LeftBehind,
             Some(LeaseOwner { order_id: None, .. }) => HolderKind::Consumer,
@@ -371,16 +342,15 @@ impl LockGroup<'_> {
         };
         let waiting =
             self.strategies.iter().map(|id| shop.metrics.presence.of(*id).at(product).0).sum();
-        let strategies = self.listed(strategy);
-        let lock = HeldLock {
+        HeldLock {
             product: product.clone(),
-            strategies: stand_ins(&strategies),
+            strategies: self.listed(strategy),
+            strategy,
             name: lock.map_or_else(String::new, |lock| lock.called(product)),
             kind,
             holding,
             holder,
             waiting,
-        };
-        ListedLock { lock, strategy, strategies }
+        }
     }
 }

@@ -7,8 +7,7 @@
 use crate::{
     product::Product,
     stock::{ledger::Generation, redis::ledger_key},
-    strategy::server::Backend,
-    strategy_key::StrategyKey,
+    strategy::{StrategyId, server::Backend},
 };
 use locklab_locks::{
     clients::{metrics::Op, redis::RedisClient},
@@ -23,14 +22,14 @@ pub(crate) fn tagged(manager: LockManager) -> LockManager {
 }
 
 /// Whether the lock service of a strategy is separate from its store.
-pub(super) fn needs_lineage(strategy: StrategyKey) -> bool {
-    matches!(strategy.row().backend, Backend::Redlock | Backend::Etcd | Backend::ZooKeeper)
+pub(super) fn needs_lineage(strategy: StrategyId) -> bool {
+    matches!(strategy.definition().backend, Backend::Redlock | Backend::Etcd | Backend::ZooKeeper)
 }
 
 /// `manager` scoped to `lineage`, if the strategy needs that. Boxed to keep futures small.
 pub(super) fn scoped(
     manager: &LockManager,
-    strategy: StrategyKey,
+    strategy: StrategyId,
     lineage: &str,
 ) -> Option<Box<LockManager>> {
     needs_lineage(strategy).then(|| Box::new(manager.clone().scoped(lineage)))

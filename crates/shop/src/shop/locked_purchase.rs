@@ -3,7 +3,7 @@
 use crate::{
     history::recorder::OrderRecorder,
     order::{
-        ExtendedOrder,
+        Order,
         lease_owners::LeaseOwnerGuard,
         receipt::{Failure, Receipt, failed_at},
     },
@@ -22,7 +22,7 @@ use locklab_locks::{lease::manager::LockManager, step::Step, wait::pacing::Prior
 
 /// An order in the critical section.
 pub struct LockedPurchase<'a> {
-    pub order: &'a ExtendedOrder<'a>,
+    pub order: &'a Order,
     pub manager: &'a LockManager,
     pub shop: &'a Shop,
     pub stock: &'a dyn Stock,
@@ -39,7 +39,7 @@ impl LockedPurchase<'_> {
     /// The failure of a wait behind other purchases that want the same lock.
     pub fn product_queue_timeout(&self) -> Failure {
         failed_at(Step::Acquire)(queue_timeout::in_product_queue(
-            self.order.strategy.backend_name(),
+            self.order.strategy.definition().backend_name(),
         ))
     }
 

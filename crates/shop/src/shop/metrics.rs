@@ -11,13 +11,12 @@ use super::contention::{ContentionTracker, LockRegistries};
 use crate::{
     lock_free::metrics::SaleMetrics,
     metrics::definitions as def,
+    mistake::Mistake,
     outcome::{Outcome, Violation},
-    strategy::{Strategy, StrategyId},
-    strategy_key::{StrategyKey, StrategyMap},
+    strategy::{StrategyId, StrategyMap},
 };
 use locklab_locks::{
-    error::BackendError, lock::ReleaseOutcome, metrics::Registry, mistake::Mistake,
-    wait::RetryPolicy,
+    error::BackendError, lock::ReleaseOutcome, metrics::Registry, wait::RetryPolicy,
 };
 
 /// How an attempt to get a lock ended; or an acquisition, which ends like its last attempt.
@@ -68,21 +67,21 @@ pub struct StrategyMetrics {
 }
 
 impl StrategyMetrics {
-    fn new(registry: &Registry, id: StrategyKey) -> Self {
-        let Strategy { name, family, store, expected, .. } = id.row();
-        let lock = [("lock", *name)];
+    fn new(registry: &Registry, id: StrategyId) -> Self {
+        let definition = id.definition();
+        let lock = [("lock", definition.name)];
         let labels = [
-            ("lock", *name),
-            ("family", family.into()),
-            ("store", store.into()),
-            ("expected", expected.into()),
+            ("lock", definition.name),
+            ("family", definition.family().into()),
+            ("store", definition.store.into()),
+            ("expected", definition.expected.into()),
         ];
         def::STRATEGY_INFO.gauge(registry, &labels).set(1.0);
         Self {
             purchases: def::PURCHASES.counters(registry, &lock, "outcome"),
-            sales: SaleMetrics::new(registry, name),
+            sales: SaleMetrics::new(registry, definition.name),
             retries: def::PURCHASE_RETRIES.counter(registry, &lock),
-            lock: LockMetrics::new(LockRegistries::new(registry, id), name),
+            lock: LockMetrics::new(LockRegistries::new(registry, id), definition.name),
         }
     }
 }
@@ -140,12 +139,12 @@ pub(super) struct WaitMetrics {
 }
 
 impl WaitMetrics {
-    fn new(registry: &Registry, id: StrategyKey) -> Self {
+    fn new(registry: &Registry, id: StrategyId) -> Self {
         let LockRegistries { holders, waiters, .. } = LockRegistries::new(registry, id);
-        let lock = ("lock", id.row().name);
+        let lock = ("lock", id.name());
         let purchases = |is_contended| {
             let labels = [lock, ("contended", if is_contended { "true" } else { "false" })];
-            match id.has_waiters() {
+            match id.definition().has_waiters() {
                 true => def::LOCK_PURCHASES.counter(registry, &labels),
                 false => Counter::noop(),
             }
@@ -161,8 +160,6 @@ impl WaitMetrics {
 
 /// All metrics of the shop.
 pub struct ShopMetrics {
-    /// The metrics of each strategy.
-    pub strategies: EnumMap<StrategyId, StrategyMetrics>,
     /// Who waits for locks, and who is in critical sections.
     pub presence: ContentionTracker,
     /// Orders that got the result of an earlier order with the same idempotency key.
@@ -170,8 +167,7 @@ pub struct ShopMetrics {
     /// Leases that were revoked.
     pub ended_by_force: Counter,
     policy_waits: EnumMap<RetryPolicy, EnumMap<WaitOutcome, Histogram>>,
-    /// Handles to the series of `strategies`, and to those of the strategies that have no id.
-    by_key: StrategyMap<StrategyMetrics>,
+    strategies: StrategyMap<StrategyMetrics>,
     pub(super) waits: StrategyMap<WaitMetrics>,
     mistakes: StrategyMap<HashMap<Mistake, Counter>>,
     resets: Counter,
@@ -180,41 +176,34 @@ pub struct ShopMetrics {
 
 impl ShopMetrics {
     /// Starts every series at 0. `of` names the registry for the series of each strategy.
-    /// Internal to Locklab.
-    #[doc(hidden)]
     #[must_use]
-    pub fn with_registries<'a>(
-        registry: &Registry,
-        of: impl Fn(StrategyKey) -> &'a Registry,
-    ) -> Self {
+    pub fn new<'a>(registry: &Registry, of: impl Fn(StrategyId) -> &'a Registry) -> Self {
         let metrics = |strategy| StrategyMetrics::new(of(strategy), strategy);
         Self {
-            strategies: EnumMap::from_fn(|id: StrategyId| metrics(id.into())),
             presence: ContentionTracker::with_registries(&of),
             repeated: def::PURCHASES_REPEATED.counter(registry, &[]),
             ended_by_force: def::LEASES_ENDED_BY_FORCE.counter(registry, &[]),
             policy_waits: EnumMap::from_fn(|policy: RetryPolicy| {
                 def::RETRY_POLICY_WAIT.histograms(registry, &[("retry", policy.into())], "outcome")
             }),
-            by_key: StrategyMap::from_fn(metrics),
+            strategies: StrategyMap::from_fn(metrics),
             waits: StrategyMap::from_fn(|strategy| WaitMetrics::new(of(strategy), strategy)),
-            mistakes: StrategyMap::from_fn(|id: StrategyKey| {
+            mistakes: StrategyMap::from_fn(|id: StrategyId| {
                 let counter = |mistake: Mistake| {
-                    let labels = [("lock", id.row().name), ("mistake", mistake.name())];
+                    let labels = [("lock", id.name()), ("mistake", mistake.name())];
                     (mistake, def::MISTAKES.counter(of(id), &labels))
                 };
-                id.row().mistakes().map(counter).collect()
+                id.definition().mistakes().map(counter).collect()
             }),
             resets: def::RESETS.counter(registry, &[]),
             last_reset: def::LAST_RESET_TIMESTAMP.gauge(registry, &[]),
         }
     }
 
-    /// The metrics of any strategy. Internal to Locklab.
-    #[doc(hidden)]
+    /// The metrics of one strategy.
     #[must_use]
-    pub fn of(&self, strategy: StrategyKey) -> &StrategyMetrics {
-        &self.by_key[strategy]
+    pub fn of(&self, strategy: StrategyId) -> &StrategyMetrics {
+        &self.strategies[strategy]
     }
 
     /// Records a lock wait under its retry policy.
@@ -224,7 +213,7 @@ impl ShopMetrics {
         self.policy_waits[policy][outcome].record(wait);
     }
 
-    pub(super) fn count_mistake(&self, strategy: StrategyKey, mistake: Mistake) {
+    pub(super) fn count_mistake(&self, strategy: StrategyId, mistake: Mistake) {
         if let Some(counter) = self.mistakes[strategy].get(&mistake) {
             counter.increment(1);
         }

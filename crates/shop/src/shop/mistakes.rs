@@ -17,8 +17,9 @@ use super::{
     locked_purchase::{ItemLock, LockedPurchase},
 };
 use crate::{
+    mistake::Mistake,
     order::{
-        ExtendedOrder,
+        Order,
         receipt::{Failure, LOCK_WAS_BUSY, failed_at},
         span,
     },
@@ -28,7 +29,6 @@ use crate::{
 use locklab_locks::{
     lease::{Acquired, manager::LeaseOptions},
     lock::{Group, none::NoLock},
-    mistake::Mistake,
     name::Name,
     step::Step,
     wait::RetryPolicy,
@@ -51,7 +51,6 @@ impl<'a> LockedPurchase<'a> {
             Mistake::EarlyRelease => self.early_release().await,
             Mistake::WrongKey => self.wrong_key().await,
             Mistake::GetThenSet => return self.get_then_set().await,
-            _ => unreachable!("{mistake:?} has no purchase"),
         };
         if let Err(failure) = result {
             self.receipt.fail(failure);
@@ -147,7 +146,7 @@ impl<'a> LockedPurchase<'a> {
         let lock = GetThenSet::new(
             Arc::clone(manager.lock()),
             Arc::clone(&shop.backends.redis),
-            order.strategy.row(),
+            order.strategy.definition(),
             order,
         );
         let manager = &manager.with_lock(Arc::new(lock));
@@ -224,12 +223,12 @@ impl<'a> LockedPurchase<'a> {
 
     /// How to request a buyer's lock. A database lock keeps a connection during the work, so the
     /// request waits for its products' share of the pool, as the waiters for their locks do.
-    fn buyer_request(&self) -> (ExtendedOrder<'a>, Option<Group>) {
+    fn buyer_request(&self) -> (Order, Option<Group>) {
         let mut order = self.order.clone();
         if !self.manager.lock().shares_sessions() {
             return (order, None);
         }
-        let retry_options = &mut order.base.to_mut().patience;
+        let retry_options = &mut order.patience;
         if !matches!(retry_options.policy, RetryPolicy::Notify | RetryPolicy::Fifo) {
             retry_options.policy = RetryPolicy::Notify;
             retry_options.wait = retry_options.wait.max(POOL_WAIT_MIN);

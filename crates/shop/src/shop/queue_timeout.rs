@@ -8,7 +8,7 @@ use futures_util::future::{join_all, try_join};
 
 use crate::{
     backends::Backends,
-    order::{ExtendedOrder, Order},
+    order::Order,
     strategy::{Expected, server::Backend},
 };
 use locklab_locks::{
@@ -39,7 +39,7 @@ pub(crate) fn is_in_product_queue(error: &BackendError) -> bool {
 pub(super) async fn diagnose(
     backends: &Backends,
     own_lock: Option<&LockManager>,
-    order: &ExtendedOrder<'_>,
+    order: &Order,
     has_reached_lock: bool,
     timeout: &mut BackendError,
 ) {
@@ -50,7 +50,7 @@ pub(super) async fn diagnose(
     {
         *timeout = pool.exhausted_error();
     }
-    let strategy = order.strategy.row();
+    let strategy = order.strategy.definition();
     let lock_service = async {
         match own_lock {
             // `layered` sells without its lock service.
@@ -70,12 +70,9 @@ pub(super) async fn diagnose(
 }
 
 /// The SQL connection pools that a purchase uses.
-fn pools<'a>(
-    backends: &'a Backends,
-    order: &ExtendedOrder<'_>,
-) -> impl Iterator<Item = &'a SqlClient> {
+fn pools<'a>(backends: &'a Backends, order: &Order) -> impl Iterator<Item = &'a SqlClient> {
     let stock = backends.database(order.store().into()).map(|database| &*database.stock);
-    stock.into_iter().chain(backends.sessions(order.strategy.row()))
+    stock.into_iter().chain(backends.sessions(order.strategy))
 }
 
 /// Fails unless the backend responds now.

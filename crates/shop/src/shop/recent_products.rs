@@ -11,26 +11,25 @@ use parking_lot::Mutex;
 use tokio::time::{self, Instant};
 
 use super::Shop;
-use crate::{product::Product, stock::KEEP_MIN, strategy_key::StrategyKey};
+use crate::{product::Product, stock::KEEP_MIN, strategy::StrategyId};
 use locklab_locks::lock::holders::NAMES_MAX;
 
 /// The number of expiry refreshes per expiry period.
 const REFRESHES_PER_EXPIRY: u32 = 8;
 
-/// A product that was recently requested or put on sale. Internal to Locklab.
-#[doc(hidden)]
+/// A product that was recently requested or put on sale.
 pub struct ListedProduct {
     pub product: Product,
     /// When it was last requested or put on sale.
     pub at: Instant,
     /// The strategy of the last purchase. `None`: the product was only put on sale.
-    pub strategy: Option<StrategyKey>,
+    pub strategy: Option<StrategyId>,
 }
 
 #[derive(Debug)]
 struct Entry {
     at: Instant,
-    strategy: Option<StrategyKey>,
+    strategy: Option<StrategyId>,
     /// Whether the product was requested since its expiry was last refreshed.
     needs_refresh: bool,
 }
@@ -41,7 +40,7 @@ pub struct RecentProducts(Mutex<HashMap<Product, Entry>>);
 
 impl RecentProducts {
     /// Records that a product was requested under this strategy or, with `None`, put on sale.
-    pub(crate) fn touch(&self, product: &Product, strategy: Option<StrategyKey>) {
+    pub(crate) fn touch(&self, product: &Product, strategy: Option<StrategyId>) {
         let at = Instant::now();
         let needs_refresh = strategy.is_some();
         let mut latest = self.0.lock();
@@ -85,8 +84,6 @@ impl RecentProducts {
 
 impl Shop {
     /// The products most recently requested or reset on this instance, newest first.
-    /// Internal to Locklab.
-    #[doc(hidden)]
     #[must_use]
     pub fn list_products(&self) -> Vec<ListedProduct> {
         self.recent_products.list()
@@ -132,7 +129,7 @@ mod tests {
     async fn oldest_products_are_evicted() {
         let latest = RecentProducts::default();
         for number in 0..=NAMES_MAX {
-            latest.touch(&format!("p{number}").parse().unwrap(), Some(StrategyKey::default()));
+            latest.touch(&format!("p{number}").parse().unwrap(), Some(StrategyId::default()));
             advance(Duration::from_millis(1)).await;
             latest.touch(&Product::default(), None);
         }

@@ -18,7 +18,7 @@ use tokio::{
 use utoipa::ToSchema;
 
 use super::{Shop, factory::StrategyImpl, lock_scope};
-use crate::{product::Product, strategy::StrategyId, strategy_key::StrategyKey};
+use crate::{product::Product, strategy::StrategyId};
 use locklab_locks::{
     error::BackendError,
     lease::manager::LockManager,
@@ -106,25 +106,22 @@ impl Shop {
     ) -> BoxFuture<'a, Result<(), ResetError>> {
         Box::pin(async move {
             let turn = self.reset_turn(product).await;
-            self.reset_product(strategy.map(Into::into), &turn, product, units, None)
-                .await
-                .map(drop)
+            self.reset_product(strategy, &turn, product, units, None).await.map(drop)
         })
     }
 
-    /// Like [`Self::reset`], for any strategy, and for a caller that has its turn. With `keep`,
+    /// Like [`Self::reset`], for a caller that has its turn. With `keep`,
     /// Redis expires the product after that long without a purchase. Returns the holders that the
-    /// reset has left alone. Internal to Locklab.
-    #[doc(hidden)]
+    /// reset has left alone.
     pub async fn reset_product(
         &self,
-        strategy: Option<StrategyKey>,
+        strategy: Option<StrategyId>,
         _: &ResetTurn,
         product: &Product,
         units: u64,
         keep: Option<Duration>,
     ) -> Result<Vec<RemainingHolder>, ResetError> {
-        let stores = match strategy.map(|id| id.row().store) {
+        let stores = match strategy.map(|id| id.definition().store) {
             Some(store) => vec![(store, self.stock(store)?)],
             None => self.stocks.all().collect(),
         };
@@ -140,7 +137,7 @@ impl Shop {
                     Ok(stock.generation(product).await?.is_none_or(|now| now.0.is_empty()))
                 })
             };
-            let strategies = || StrategyKey::all().filter(move |id| id.row().store == store);
+            let strategies = || StrategyId::all().filter(move |id| id.definition().store == store);
             let is_scoped =
                 |id| lock_scope::needs_lineage(id) && self.lock_manager_of(id).is_some();
             let lineage = if strategies().any(is_scoped) {
@@ -160,20 +157,20 @@ impl Shop {
                     // sell and yet reject locks, for example behind a connection pooler. `layered`
                     // is spared too, because it can sell without its Redis lock.
                     let is_optional = strategy != Some(id)
-                        || (id.row().backend != store.into() && lock.is_dispensable());
+                        || (id.definition().backend != store.into() && lock.is_dispensable());
                     // The leases that remain keep requests waiting until they expire, but the store
                     // rejects their writes. So the reset continues: if the product stayed closed,
                     // one lock service that is down would stop the sale under every other lock,
                     // too.
                     match cleared {
                         Ok(()) => locks.extend(lock.holders().map(|holders| {
-                            ((id.backend_name(), holders.called(product)), holders)
+                            ((id.definition().backend_name(), holders.called(product)), holders)
                         })),
                         Err(error) if is_optional => {
                             tracing::warn!(
                                 %error,
                                 %product,
-                                lock = id.row().name,
+                                lock = id.name(),
                                 "reset could not revoke this lock's leases; requests may wait \
                                  until they expire"
                             );
@@ -223,7 +220,7 @@ impl Shop {
     async fn evict_all<'a>(
         &self,
         manager: &LockManager,
-        strategy: StrategyKey,
+        strategy: StrategyId,
         product: &Product,
         is_closed: &'a IsClosed<'a>,
     ) -> Result<(), BackendError> {

@@ -28,9 +28,9 @@ impl Shop {
     ) -> BoxFuture<'a, Result<Option<ReleaseOutcome>, BackendError>> {
         Box::pin(async move {
             let mut owners = self.recorder.lease_owners().list().into_iter();
-            let found = owners.find_map(|(strategy, owner)| {
+            let found = owners.find_map(|owner| {
                 let id = owner.order_id.clone().filter(|id| id.as_str() == order_id)?;
-                (owner.product == *product).then_some((strategy, id, owner))
+                (owner.product == *product).then_some((owner.strategy, id, owner))
             });
             let Some((strategy, order_id, owner)) = found else { return Ok(None) };
             let StrategyImpl::Lock(manager) = &self.strategies[strategy] else {
@@ -54,7 +54,7 @@ impl Shop {
                 recorder.note(0, EventKind::Released { since_ns, until_ns: None, how });
                 self.metrics.ended_by_force.increment(1);
                 let order_id = order_id.as_str();
-                let lock = strategy.row().name;
+                let lock = strategy.name();
                 tracing::warn!(%product, order_id, lock, "lease revoked");
             }
             Ok(Some(release))

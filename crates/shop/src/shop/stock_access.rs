@@ -16,7 +16,7 @@ use crate::{
         ledger::{Generation, ItemResult, Sale, Sold, StockSnapshot},
         sql::{Change, ReadMode, Selling, SqlStock, Transaction},
     },
-    strategy_key::StrategyKey,
+    strategy::StrategyId,
 };
 use locklab_locks::{error::BackendError, token::OwnerToken, wait::admission::Permit};
 
@@ -87,7 +87,7 @@ impl<'a> StockAccess<'a> {
     /// [`BackendError::Unknown`]: the sales may have been applied, or may still be.
     pub async fn write(
         self,
-        strategy: StrategyKey,
+        strategy: StrategyId,
         order_id: &OwnerToken,
         sales: &[Sale<'_>],
         key: Option<&IdempotencyRecord>,

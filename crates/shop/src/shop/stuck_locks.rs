@@ -20,16 +20,13 @@ use super::{
 use crate::{
     lock_free::Dependencies,
     metrics::definitions as def,
-    order::{ExtendedOrder, receipt::Receipt},
+    mistake::Mistake,
+    order::{Order, receipt::Receipt},
     outcome::Outcome,
     product::{Item, Product},
-    strategy::StrategyId,
-    strategy_key::{StrategyKey, StrategyMap},
+    strategy::{StrategyId, StrategyMap},
 };
-use locklab_locks::{
-    lock::holders::{Expiry, Holder, NAMES_MAX, Owner},
-    mistake::Mistake,
-};
+use locklab_locks::lock::holders::{Expiry, Holder, NAMES_MAX, Owner};
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// How long after a `busy` purchase the holder is looked up, unless a purchase gets the lock first.
@@ -123,11 +120,11 @@ pub(super) struct StuckLocks(StrategyMap<Option<Watchlist>>);
 
 impl StuckLocks {
     pub(super) fn new(dependencies: &Dependencies<'_>) -> Self {
-        Self(StrategyMap::from_fn(|id: StrategyKey| {
-            lock_of(id).row().has_lock().then(|| Watchlist {
+        Self(StrategyMap::from_fn(|id: StrategyId| {
+            lock_of(id).definition().has_lock().then(|| Watchlist {
                 blocked: Mutex::default(),
                 gauges: EnumMap::from_fn(|cause: Cause| {
-                    let labels = [("lock", id.row().name), ("cause", cause.into())];
+                    let labels = [("lock", id.name()), ("cause", cause.into())];
                     def::LOCKS_STUCK.gauge(dependencies.registry_for(id), &labels)
                 }),
             })
@@ -135,10 +132,10 @@ impl StuckLocks {
     }
 
     /// Starts to watch the products of a `busy` purchase, and stops when a purchase gets the lock.
-    pub(super) fn note(&self, order: &ExtendedOrder<'_>, receipt: &Receipt) {
+    pub(super) fn note(&self, order: &Order, receipt: &Receipt) {
         let Some(watchlist) = &self.0[order.strategy] else { return };
         // With a mistake, a purchase can end without the product's lock, which may still be stuck.
-        let had_lock = receipt.lock_acquired && order.faults.mistake() != Some(Mistake::WrongKey);
+        let had_lock = receipt.lock_acquired && order.mistake != Some(Mistake::WrongKey);
         let mut blocked = watchlist.blocked.lock();
         for Item { product, .. } in &order.items {
             match receipt.outcome {
@@ -155,8 +152,8 @@ impl StuckLocks {
 }
 
 /// The strategy whose lock this one takes.
-fn lock_of(id: StrategyKey) -> StrategyKey {
-    if id == StrategyId::Queue { StrategyId::Fenced.into() } else { id }
+fn lock_of(id: StrategyId) -> StrategyId {
+    if id == StrategyId::Queue { StrategyId::Fenced } else { id }
 }
 
 impl Shop {
@@ -164,7 +161,6 @@ impl Shop {
     ///
     /// # Cancellation
     /// Runs until the future is dropped.
-    #[doc(hidden)]
     pub fn detect_stuck_locks(&self) -> BoxFuture<'_, ()> {
         Box::pin(async move {
             loop {
@@ -175,7 +171,6 @@ impl Shop {
                     if !products.is_empty() {
                         let (held, unseen) =
                             self.holders_for_strategy(lock_of(id), &products).await;
-                        let held = Vec::from_iter(held.into_iter().map(|it| it.lock));
                         watchlist.update(&products, &held, unseen.is_empty());
                     }
                     watchlist.publish();
@@ -193,6 +188,7 @@ mod tests {
 
     fn held(token: &str, ends: Expiry, kind: HolderKind) -> [HeldLock; 1] {
         [HeldLock {
+            strategy: None,
             product: Product::default(),
             strategies: Vec::new(),
             name: String::new(),

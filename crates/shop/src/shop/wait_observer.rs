@@ -12,14 +12,12 @@ use super::{
 };
 use crate::{
     backends::Backends,
-    order::{ExtendedOrder, receipt::Failure},
+    order::{Order, receipt::Failure},
 };
 use locklab_locks::{lease::manager::LockManager, wait::pacing::Priority};
 
-/// Internal to Locklab.
-#[doc(hidden)]
 pub struct WaitObserver<'a> {
-    order: &'a ExtendedOrder<'a>,
+    order: &'a Order,
     metrics: &'a ShopMetrics,
     backends: &'a Backends,
     /// The strategy's lock, if that has a backend of its own.
@@ -30,7 +28,7 @@ pub struct WaitObserver<'a> {
 
 impl<'a> WaitObserver<'a> {
     pub(super) fn new(
-        order: &'a ExtendedOrder<'a>,
+        order: &'a Order,
         metrics: &'a ShopMetrics,
         backends: &'a Backends,
         own_lock: Option<&'a LockManager>,

@@ -39,8 +39,7 @@ use crate::{
         idempotency::IdempotencyRecord,
         ledger::{Generation, Sale, Sold, StockSnapshot, Tally},
     },
-    strategy::server::Store,
-    strategy_key::StrategyKey,
+    strategy::{StrategyId, server::Store},
 };
 use locklab_locks::{
     clients::{
@@ -116,7 +115,7 @@ impl RedisStock {
     /// Like [`Stock::write`]. The result of an order with a `key` is stored with `times`.
     pub(crate) async fn write_sales(
         &self,
-        strategy: Option<StrategyKey>,
+        strategy: Option<StrategyId>,
         sales: &[Sale<'_>],
         key: Option<&IdempotencyRecord>,
         times: Option<&ServiceTimes>,
@@ -135,24 +134,12 @@ impl RedisStock {
             let result = key.sold(sales.iter().map(Sale::line).collect());
             write.arg(TimedResult { result, times: times.copied() }.encode()?).arg(ttl_ms(key));
         }
-        write.arg(strategy.map_or("", StrategyKey::lock_place));
-        write.arg(strategy.map_or("", |it| it.row().name));
+        write.arg(strategy.map_or("", |it| it.definition().lock_place()));
+        write.arg(strategy.map_or("", |it| it.name()));
         let reply = self.redis.acked_script(Op::Write, &write, Reply::is_sale).await?;
         reply
             .into_outcome(sales.iter().map(|sale| (sale.quantity, Some(sale.read))))
             .map_err(refused)
-    }
-
-    async fn register_fencing_token(
-        &self,
-        issuer: &str,
-        product: &Product,
-        generation: &Generation,
-        token: u64,
-    ) -> Result<bool, BackendError> {
-        let mut call = ScriptCall::of(&scripts::REGISTER_FENCING_TOKEN, 1);
-        call.arg(self.ledger(product)).arg(token).arg(&generation.0).arg(issuer);
-        self.redis.acked_script(Op::RaiseBar, &call, |is_accepted| *is_accepted).await
     }
 
     /// The default idle expiry of a product, in ms. 0: never.
@@ -236,7 +223,7 @@ impl Stock for RedisStock {
 
     async fn write_under(
         &self,
-        strategy: StrategyKey,
+        strategy: StrategyId,
         _: &OwnerToken,
         sales: &[Sale<'_>],
         key: Option<&IdempotencyRecord>,
@@ -244,38 +231,34 @@ impl Stock for RedisStock {
         self.write_sales(Some(strategy), sales, key, None).await
     }
 
-    // The released name for registering a fencing token.
-    async fn raise_bar(
+    async fn register_fencing_token(
         &self,
+        strategy: StrategyId,
         product: &Product,
         generation: &Generation,
         token: u64,
     ) -> Result<bool, BackendError> {
-        self.register_fencing_token("", product, generation, token).await
+        let mut call = ScriptCall::of(&scripts::REGISTER_FENCING_TOKEN, 1);
+        call.arg(self.ledger(product))
+            .arg(token)
+            .arg(&generation.0)
+            .arg(strategy.definition().lock_place());
+        self.redis.acked_script(Op::RaiseBar, &call, |is_accepted| *is_accepted).await
     }
 
-    async fn register_token_under(
+    async fn attribute_oversell(
         &self,
-        strategy: StrategyKey,
-        product: &Product,
-        generation: &Generation,
-        token: u64,
-    ) -> Result<bool, BackendError> {
-        self.register_fencing_token(strategy.lock_place(), product, generation, token).await
-    }
-
-    async fn attribute_oversell_under(
-        &self,
-        seller: StrategyKey,
+        seller: StrategyId,
         product: &Product,
         sale: &Sold,
-    ) -> Result<Vec<(StrategyKey, u64)>, BackendError> {
+    ) -> Result<Vec<(StrategyId, u64)>, BackendError> {
         let mut attribute = ScriptCall::of(&scripts::ATTRIBUTE, 1);
         attribute.arg(self.ledger(product)).arg(&sale.generation.0).arg(sale.oversold());
-        attribute.arg(seller.row().name);
-        for other in StrategyKey::all().filter(|id| *id != seller && id.row().store == Store::Redis)
+        attribute.arg(seller.name());
+        for other in
+            StrategyId::all().filter(|id| *id != seller && id.definition().store == Store::Redis)
         {
-            attribute.arg(other.row().name);
+            attribute.arg(other.name());
         }
         let shares: Vec<(String, u64)> = self.redis.script(Op::Tally, &attribute).await?;
         Ok(shares.iter().filter_map(|(name, units)| Some((name.parse().ok()?, *units))).collect())

@@ -31,7 +31,7 @@ use crate::{
         idempotency::IdempotencyRecord,
         ledger::{Generation, ItemResult, Sale, Sold, StockSnapshot, Tally},
     },
-    strategy_key::StrategyKey,
+    strategy::StrategyId,
 };
 use locklab_locks::{
     clients::{
@@ -103,7 +103,7 @@ impl SqlStock {
     /// out what the write overwrites, or why it is rejected.
     async fn write_sales(
         &self,
-        strategy: Option<StrategyKey>,
+        strategy: Option<StrategyId>,
         order_id: &OwnerToken,
         sales: &[Sale<'_>],
         key: Option<&IdempotencyRecord>,
@@ -126,7 +126,7 @@ impl SqlStock {
     async fn write_in(
         &self,
         transaction: &mut Transaction,
-        strategy: Option<StrategyKey>,
+        strategy: Option<StrategyId>,
         order_id: &OwnerToken,
         sales: &[Sale<'_>],
         key: Option<&IdempotencyRecord>,
@@ -329,7 +329,7 @@ impl Stock for SqlStock {
 
     async fn write_under(
         &self,
-        strategy: StrategyKey,
+        strategy: StrategyId,
         order_id: &OwnerToken,
         sales: &[Sale<'_>],
         key: Option<&IdempotencyRecord>,
@@ -337,12 +337,12 @@ impl Stock for SqlStock {
         self.write_sales(Some(strategy), order_id, sales, key).await
     }
 
-    async fn attribute_oversell_under(
+    async fn attribute_oversell(
         &self,
-        seller: StrategyKey,
+        seller: StrategyId,
         product: &Product,
         sale: &Sold,
-    ) -> Result<Vec<(StrategyKey, u64)>, BackendError> {
+    ) -> Result<Vec<(StrategyId, u64)>, BackendError> {
         if sale.lost_updates() >= sale.oversold() {
             return Ok(vec![(seller, sale.oversold())]);
         }
@@ -351,8 +351,9 @@ impl Stock for SqlStock {
         Ok(strategy.map(|strategy| (strategy, sale.oversold())).into_iter().collect())
     }
 
-    async fn raise_bar(
+    async fn register_fencing_token(
         &self,
+        _: StrategyId,
         product: &Product,
         generation: &Generation,
         token: u64,

@@ -1,32 +1,15 @@
-//! The ids and names of the strategies.
+//! The id of a strategy. `registry.rs` looks up its definition.
 
-#![expect(missing_docs, reason = "their rows in the table say what they are")]
+use std::{fmt, str::FromStr};
 
 use enum_map::Enum;
-use serde::{Deserialize, Serialize};
-use strum::{EnumCount, EnumString, IntoStaticStr, VariantArray, VariantNames};
+use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error};
 
-/// The id of a strategy.
-#[derive(
-    Debug,
-    Clone,
-    Copy,
-    PartialEq,
-    Eq,
-    Hash,
-    Default,
-    Enum,
-    EnumCount,
-    EnumString,
-    IntoStaticStr,
-    VariantArray,
-    VariantNames,
-    Serialize,
-    Deserialize,
-)]
-#[strum(serialize_all = "kebab-case", const_into_str)]
-#[strum(parse_err_ty = UnknownStrategy, parse_err_fn = unknown)]
-#[serde(rename_all = "kebab-case")]
+/// A strategy of this process. It is serialized as its name.
+///
+/// The *standard* strategies have a variant each. They are the default selection of scenarios, and
+/// can be the base of another strategy.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Default, Enum)]
 pub enum StrategyId {
     None,
     Mutex,
@@ -51,27 +34,62 @@ pub enum StrategyId {
     MysqlOptimistic,
     PostgresAtomic,
     MysqlAtomic,
+    /// Any other strategy: a built-in one such as `safe-postgres`, or a user's own. The number may
+    /// differ in another program, so get such an id by parsing its name.
+    Added(u8),
 }
 
 impl StrategyId {
-    /// The strategies that have an id, in display order. Added strategies, such as `safe-postgres`,
-    /// have none.
-    pub fn all() -> impl Iterator<Item = Self> {
-        <Self as VariantArray>::VARIANTS.iter().copied()
+    /// The number of standard strategies.
+    pub(crate) const STANDARD: usize = Self::LENGTH - u8::LENGTH;
+
+    /// The standard strategies, in display order.
+    pub fn standard() -> impl Iterator<Item = Self> + Clone {
+        (0..Self::STANDARD).map(Self::from_usize)
     }
 
-    /// The names of the strategies in [`Self::all`].
+    /// The position in [`Self::all`].
+    #[inline]
     #[must_use]
-    pub fn names() -> &'static [&'static str] {
-        <Self as VariantNames>::VARIANTS
+    pub fn index(self) -> usize {
+        self.into_usize()
+    }
+
+    /// Whether it is none of the standard strategies.
+    #[must_use]
+    pub fn is_added(self) -> bool {
+        matches!(self, Self::Added(_))
     }
 }
 
-/// No strategy has this name. The message lists [`StrategyId::names`].
+/// No strategy has this name.
 #[derive(Debug, thiserror::Error)]
-#[error("expected one of {}", StrategyId::names().join(", "))]
+#[error("expected one of {}", Vec::from_iter(StrategyId::standard().map(StrategyId::name)).join(", "))]
 pub struct UnknownStrategy;
 
-fn unknown(_: &str) -> UnknownStrategy {
-    UnknownStrategy
+impl FromStr for StrategyId {
+    type Err = UnknownStrategy;
+
+    fn from_str(name: &str) -> Result<Self, Self::Err> {
+        Self::all().find(|strategy| strategy.name() == name).ok_or(UnknownStrategy)
+    }
+}
+
+impl fmt::Debug for StrategyId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.name())
+    }
+}
+
+impl Serialize for StrategyId {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(self.name())
+    }
+}
+
+impl<'de> Deserialize<'de> for StrategyId {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let name = String::deserialize(deserializer)?;
+        name.parse().map_err(|_| D::Error::custom(format!("no strategy is named {name:?}")))
+    }
 }

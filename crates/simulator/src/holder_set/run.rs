@@ -74,7 +74,7 @@ impl<'a> Run<'a> {
         RandomSource::seed_thread(seed);
         let source = RandomSource::default();
         let mut server = Server::drifting(0, &source);
-        server.slip = case.slip;
+        server.mutation = case.mutation;
         let network = Network::new(vec![server], source.draw());
         tokio::spawn(network.clone().run());
         let mut processes = Vec::new();
@@ -98,8 +98,8 @@ impl<'a> Run<'a> {
         let events = run_events(&self.network, self.plan, self.began, async || {});
         let (history, ()) = tokio::join!(clients, events);
         let mut report = Seen { events: self.network.events(), ..Seen::default() };
-        report.met.lost = self.network.lost();
-        report.met.expired = self.expired.get();
+        report.coverage.lost = self.network.lost();
+        report.coverage.expired = self.expired.get();
         report.findings = self.findings.take();
         report.findings.extend(history::fencing_violation(&history));
         if self.case.is_harmless() {

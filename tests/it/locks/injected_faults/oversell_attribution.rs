@@ -5,8 +5,8 @@ use locklab_server::lab::HttpLab;
 use locklab_shop::{
     outcome::Outcome,
     product::Product,
-    strategy::{Family, Strategy, StrategyId},
-    strategy_key::StrategyKey,
+    registry::Definition,
+    strategy::{Family, StrategyId},
 };
 
 use crate::support::{
@@ -16,8 +16,8 @@ use crate::support::{
 };
 
 /// The faults with which a strategy loses an update. `None`: it cannot lose one.
-fn lossy_faults(row: &Strategy) -> Option<&'static [&'static str]> {
-    match (row.family, row.locks_rows()) {
+fn lossy_faults(row: &Definition) -> Option<&'static [&'static str]> {
+    match (row.family(), row.locks_rows()) {
         (Family::Lock, false) if !row.has_fencing_token() => Some(&[PAUSE]),
         (Family::LockFree, true) => Some(&["skip@lock-row", PAUSE]),
         _ => None,
@@ -25,10 +25,10 @@ fn lossy_faults(row: &Strategy) -> Option<&'static [&'static str]> {
 }
 
 /// Sells two units, and reduces the stock by one.
-async fn lose_update(lab: &HttpLab, row: &Strategy, product: &Product) {
+async fn lose_update(lab: &HttpLab, row: &Definition, product: &Product) {
     let atomic = strategies_for_store(row.store).find(|it| it.steps.contains(&Step::Take)).unwrap();
-    let purchase = paused(lab, row.key(), product, lossy_faults(row).unwrap()).await;
-    sell(lab, atomic.key(), product, "between another's read and write").await;
+    let purchase = paused(lab, row.id, product, lossy_faults(row).unwrap()).await;
+    sell(lab, atomic.id, product, "between another's read and write").await;
     let late = resume(lab, purchase).await;
     assert_eq!(late.outcome, Outcome::Sold, "{}: {late:?}", row.name);
 }
@@ -37,7 +37,7 @@ async fn lose_update(lab: &HttpLab, row: &Strategy, product: &Product) {
 fn oversold(lab: &HttpLab) -> Vec<(&'static str, usize)> {
     let metrics = lab.exporter().render();
     let units = |name| value(&metrics, &format!("locklab_units_oversold_total{{lock=\"{name}\"}}"));
-    let all = StrategyKey::rows().map(|row| (row.name, units(row.name) as usize));
+    let all = Definition::all().map(|row| (row.name, units(row.name) as usize));
     all.filter(|(_, units)| *units > 0).collect()
 }
 
@@ -50,11 +50,11 @@ async fn an_oversell_counts_under_the_strategy_that_lost_the_update() {
     let losing = open(&backends).await;
     let selling = open(&backends).await;
     let mut expected = Vec::new();
-    for culprit in StrategyKey::rows().filter(|row| lossy_faults(row).is_some()) {
+    for culprit in Definition::all().filter(|row| lossy_faults(row).is_some()) {
         for seller in strategies_for_store(culprit.store) {
-            let product = product(&losing, culprit.key(), 2).await;
+            let product = product(&losing, culprit.id, 2).await;
             lose_update(&losing, culprit, &product).await;
-            sell(&selling, seller.key(), &product, &format!("after {}", culprit.name)).await;
+            sell(&selling, seller.id, &product, &format!("after {}", culprit.name)).await;
         }
         expected.push((culprit.name, strategies_for_store(culprit.store).count()));
         assert_eq!(oversold(&selling), expected);
@@ -73,7 +73,7 @@ async fn several_causes_share_an_oversell() {
     let product = product(&lab, StrategyId::None, 7).await;
     sell(&lab, StrategyId::Fenced, &product, "first").await;
     for culprit in [StrategyId::None, StrategyId::Naive, StrategyId::None] {
-        lose_update(&lab, culprit.row(), &product).await;
+        lose_update(&lab, culprit.definition(), &product).await;
     }
     let () = backends.redis.send(&["INCR", &format!("inventory:{product}")]).await;
     for _ in 0..4 {
@@ -94,7 +94,7 @@ async fn a_token_without_a_write_hides_no_lost_update() {
     too_many.items[0].quantity = 6;
     for _ in 0..2 {
         assert_eq!(lab.shop().purchase(&too_many).await.outcome, Outcome::SoldOut);
-        lose_update(&lab, StrategyId::None.row(), &product).await;
+        lose_update(&lab, StrategyId::None.definition(), &product).await;
         sell(&lab, StrategyId::Fenced, &product, "after a lost update").await;
     }
 }
@@ -110,7 +110,7 @@ async fn a_reset_deletes_the_sql_record_of_a_lost_update() {
         async || backends.postgres.fetch::<i64>(sql).await + backends.mysql.fetch::<i64>(sql).await;
     for id in [StrategyId::PostgresRow, StrategyId::MysqlRow] {
         let product = product(&lab, id, 2).await;
-        lose_update(&lab, id.row(), &product).await;
+        lose_update(&lab, id.definition(), &product).await;
         assert_eq!(rows().await, 1, "{id:?}");
         lab.shop().reset(&product, 2, Some(id)).await.unwrap();
         assert_eq!(rows().await, 0, "{id:?}");

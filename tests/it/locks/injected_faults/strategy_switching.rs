@@ -3,12 +3,12 @@
 use locklab_locks::token::OwnerToken;
 use locklab_server::lab::HttpLab;
 use locklab_shop::{
-    audit::Verdict,
+    audit::AuditResult,
     outcome::Outcome,
     product::Product,
+    registry::Definition,
     stock::{WriteOutcome, ledger::Sale},
-    strategy::{Family, Strategy, StrategyId, server::Store},
-    strategy_key::StrategyKey,
+    strategy::{Family, StrategyId, server::Store},
 };
 
 use crate::support::{
@@ -16,13 +16,13 @@ use crate::support::{
     in_process_lab::{PAUSE, open, paused, product, resume, sell, strategies_for_store},
 };
 
-fn is_fenced(row: &Strategy) -> bool {
-    row.has_fencing_token() || row.key() == StrategyId::Queue
+fn is_fenced(row: &Definition) -> bool {
+    row.has_fencing_token() || row.id == StrategyId::Queue
 }
 
 async fn assert_correct(lab: &HttpLab, product: &Product, store: Store, sold: i64, context: &str) {
     let evidence = lab.shop().evidence(product, store).await.unwrap().unwrap();
-    let verdict = Verdict::over(&evidence);
+    let verdict = AuditResult::over(&evidence);
     assert_eq!((evidence.tally.sold, verdict.ok), (sold, true), "{context}: {verdict:#?}");
 }
 
@@ -36,13 +36,13 @@ async fn every_strategy_sells_after_every_other() {
     let product = product(&lab, StrategyId::Safe, 1_000).await;
     lab.shop().reset(&product, 1_000, None).await.unwrap();
     let mut sequence = Vec::new();
-    for (position, first) in StrategyKey::rows().enumerate() {
-        sequence.extend(StrategyKey::rows().skip(position).flat_map(|second| [first, second]));
+    for (position, first) in Definition::all().enumerate() {
+        sequence.extend(Definition::all().skip(position).flat_map(|second| [first, second]));
         sequence.push(first);
     }
     let mut previous = "a reset";
     for row in &sequence {
-        sell(&lab, row.key(), &product, &format!("after {previous}")).await;
+        sell(&lab, row.id, &product, &format!("after {previous}")).await;
         previous = row.name;
     }
     for store in [Store::Redis, Store::Postgres, Store::MySql] {
@@ -61,23 +61,23 @@ async fn a_stale_write_is_rejected_whichever_strategy_sold_meanwhile() {
     let pausing = open(&backends).await;
     let other = open(&backends).await;
     let holders = strategies_for_store(Store::Redis);
-    for stale in holders.filter(|row| row.family == Family::Lock || is_fenced(row)) {
+    for stale in holders.filter(|row| row.family() == Family::Lock || is_fenced(row)) {
         for next in
             strategies_for_store(Store::Redis).filter(|next| is_fenced(stale) || is_fenced(next))
         {
             let context = format!("while {} is paused", stale.name);
-            let product = product(&other, stale.key(), 5).await;
-            let purchase = paused(&pausing, stale.key(), &product, &[PAUSE]).await;
+            let product = product(&other, stale.id, 5).await;
+            let purchase = paused(&pausing, stale.id, &product, &[PAUSE]).await;
             // The consumer of a queue holds the lock of `fenced`.
             let manager = other
                 .shop()
-                .lock_manager_of(stale.key())
-                .or(other.shop().lock_manager_of(StrategyId::Fenced.into()));
+                .lock_manager_of(stale.id)
+                .or(other.shop().lock_manager_of(StrategyId::Fenced));
             manager.unwrap().lock().clear(&product).await.unwrap();
-            sell(&other, next.key(), &product, &context).await;
+            sell(&other, next.id, &product, &context).await;
             let late = resume(&pausing, purchase).await;
             // A ticket whose write is rejected is delivered again.
-            let expected = if stale.key() == StrategyId::Queue {
+            let expected = if stale.id == StrategyId::Queue {
                 (Outcome::Sold, 2)
             } else {
                 (Outcome::Fenced, 1)
@@ -93,19 +93,20 @@ async fn a_stale_write_is_rejected_whichever_strategy_sold_meanwhile() {
     }
 }
 
-/// Earlier versions keep one bar for all locks, as `Stock::raise_bar` and `Stock::write` still do.
-/// During a rolling upgrade, each version rejects the stale holders of the other.
+/// A token whose issuer is unknown applies to all locks. Format 1 has such tokens, and `Stock::write`
+/// still stores them.
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
-async fn versions_fence_each_other() {
+async fn a_token_without_an_issuer_fences_all_locks() {
     let backends = Backends::start().await;
     let lab = open(&backends).await;
     let stock = lab.shop().stock(Store::Redis).unwrap();
     let register_old_token = async |product: &Product| {
         let token: u64 = backends.redis.send(&["INCR", &format!("fence:{product}")]).await;
         let generation = stock.generation(product).await.unwrap().unwrap();
-        assert!(stock.raise_bar(product, &generation, token).await.unwrap());
+        let ledger = format!("ledger:{product}");
+        let _: u64 = backends.redis.send(&["HSET", &ledger, "bar", &token.to_string()]).await;
         (generation, token, stock.read(product).await.unwrap().unwrap().stock)
     };
     let old_write = async |product: &Product, (generation, token, read)| {
@@ -123,7 +124,7 @@ async fn versions_fence_each_other() {
 
     for next in [StrategyId::Fenced, StrategyId::Safe, StrategyId::None, StrategyId::Queue] {
         let old = register_old_token(&p).await;
-        sell(&lab, next, &p, "while an earlier version is paused").await;
+        sell(&lab, next, &p, "while a holder without an issuer is paused").await;
         assert_eq!(old_write(&p, old).await, WriteOutcome::Fenced, "after {next:?}");
         let old = register_old_token(&p).await;
         assert!(matches!(old_write(&p, old).await, WriteOutcome::Sold(_)), "after {next:?}");

@@ -38,7 +38,7 @@ async fn page_and_command_agree_on_every_case() {
         let page = plain(&page);
         let printed = plain(&printed);
         assert!(printed.starts_with(&plain(advice.headline)), "{path}: {printed}");
-        let strategy = advice.strategy.map(|id| id.row().name);
+        let strategy = advice.strategy.map(|id| id.name());
         let optional = [strategy, advice.limit.as_deref(), advice.run_id, advice.note];
         let optional = optional.into_iter().flatten();
         let answers = decision.steps.iter().map(|(_, answer)| answer.label);
@@ -91,7 +91,7 @@ fn manual_agrees_on_every_case() {
         let documented = documented.unwrap_or_else(|| panic!("{advice:?}: {rows:?}"));
         // The manual names no strategy for advice that has a page of its own.
         if let (Some(id), true) = (advice.strategy, documented.contains("(`")) {
-            assert!(documented.contains(&format!("`{}`", id.row().name)), "{id:?}: {documented}");
+            assert!(documented.contains(&format!("`{}`", id.name())), "{id:?}: {documented}");
         }
     }
 }

@@ -3,8 +3,8 @@
 use futures_util::{FutureExt, future::join_all};
 use locklab_locks::wait::admission::Admission;
 use locklab_shop::{
-    strategy::{Family, Strategy, server::Store},
-    strategy_key::StrategyKey,
+    registry::Definition,
+    strategy::{Exclusion, server::Store},
 };
 use serde_json::{Value, json};
 use tokio::time::{Duration, Instant};
@@ -20,8 +20,8 @@ use crate::support::{
 };
 
 /// The strategies whose buyers can wait while they occupy a database connection.
-fn waiting_in_sql() -> impl Iterator<Item = &'static Strategy> {
-    StrategyKey::rows()
+fn waiting_in_sql() -> impl Iterator<Item = &'static Definition> {
+    Definition::all()
         .filter(|row| row.store != Store::Redis && (row.has_lock() || row.locks_rows()))
 }
 
@@ -36,7 +36,7 @@ async fn buy(server: &Server, products: &[impl AsRef<str>], query: &str) -> Repl
 #[cfg(feature = "slow-tests")]
 async fn waiters_leave_connections_for_other_products() {
     let backends = Backends::with_databases().await;
-    for Strategy { name: lock, family, .. } in waiting_in_sql() {
+    for Definition { name: lock, exclusion, .. } in waiting_in_sql() {
         let server = backends.server(&["--postgres-pool-size", "6", "--mysql-pool-size", "6"]);
         let name = |product: &str| format!("{product}-{lock}");
         let hot = [name("x"), name("y")];
@@ -56,7 +56,7 @@ async fn waiters_leave_connections_for_other_products() {
         let carts: Vec<_> = singles.chain(firsts.iter().map(|it| vec![it, &hot[0]])).collect();
         let other = async {
             server.wait_for_in_flight(22).await;
-            if *family == Family::Lock {
+            if *exclusion == Exclusion::Lease {
                 server.wait_for_waiters(lock, 20).await;
             }
             for retry in ["none", "notify", "fifo"] {
@@ -81,7 +81,7 @@ async fn waiters_leave_connections_for_other_products() {
 async fn carts_do_not_starve_each_other() {
     let backends = Backends::with_databases().await;
     let server = backends.server(&["--postgres-pool-size", "3", "--mysql-pool-size", "3"]);
-    for Strategy { name: lock, .. } in waiting_in_sql() {
+    for Definition { name: lock, .. } in waiting_in_sql() {
         let products: Vec<_> = (0..8).map(|number| format!("{lock}-{number}")).collect();
         for product in &products {
             server.reset_for(lock, product, 99).await;

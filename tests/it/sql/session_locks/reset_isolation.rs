@@ -1,10 +1,7 @@
 //! A reset ends only the lock holders of its own product in its own shop.
 
 use futures_util::future::join_all;
-use locklab_shop::{
-    strategy::{Strategy, server::Backend},
-    strategy_key::StrategyKey,
-};
+use locklab_shop::{registry::Definition, strategy::server::Backend};
 use serde_json::json;
 
 use crate::support::{
@@ -19,8 +16,8 @@ use crate::support::{
     sql_admin::SqlAdmin,
 };
 
-fn locks() -> impl Iterator<Item = &'static Strategy> {
-    StrategyKey::rows().filter(|row| row.has_lock())
+fn locks() -> impl Iterator<Item = &'static Definition> {
+    Definition::all().filter(|row| row.has_lock())
 }
 
 /// Starts a purchase that pauses while it holds its lock, and runs `concurrent`.
@@ -52,7 +49,7 @@ async fn a_reset_spares_other_products() {
     let backends = Backends::start().await;
     let server = backends.server(&[]);
     let prefixed = backends.server(&["--lock-prefix", "a:"]);
-    join_all(locks().map(async |Strategy { name: lock, .. }| {
+    join_all(locks().map(async |Definition { name: lock, .. }| {
         let product = format!("a:shoe-{lock}");
         while_holding(&server, lock, &product, async {
             server.reset_for(lock, &format!("a:Shoe-{lock}"), 9).await;
@@ -83,7 +80,7 @@ async fn a_reset_spares_other_shops() {
     let peer = backends.server(&[]);
     let other = Backends { redis, postgres, mysql, ..backends };
     let remote = other.server(&[]);
-    let failures = join_all(locks().map(async |Strategy { name: lock, backend, .. }| {
+    let failures = join_all(locks().map(async |Definition { name: lock, backend, .. }| {
         let mut failure = None;
         while_holding(&local, lock, lock, async {
             remote.reset_for(lock, lock, 9).await;
@@ -216,7 +213,7 @@ async fn a_late_reset_spares_the_next_user_of_a_session() {
 async fn a_cart_may_have_products_that_differ_only_in_case() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::full(&[]).await;
-    join_all(StrategyKey::rows().filter(|row| row.sells_carts).map(async |row| {
+    join_all(Definition::all().filter(|row| row.sells_carts()).map(async |row| {
         let lock = row.name;
         let products = ["shoe", "Shoe"].map(|it| format!("{it}-{}", row.name));
         for product in &products {

@@ -13,7 +13,7 @@ use locklab_locks::{
     lease::metrics::LeaseMetrics,
     lock::{mysql_lock::MySqlNamedLock, sql_session::SessionLock},
 };
-use locklab_shop::{strategy::server::Store, strategy_key::StrategyKey};
+use locklab_shop::{registry::Definition, strategy::server::Store};
 use tokio::time::{self, Duration};
 
 use crate::support::{
@@ -35,7 +35,7 @@ async fn only_an_unresponsive_holder_is_disconnected() {
     let proxied_url = url.replace(address, &proxy.address);
     let silent = Server::start(&["--redis-url", &redis, "--mysql-url", &proxied_url]);
     let live = backends.server(&[]);
-    let holds = StrategyKey::rows().filter(|row| row.has_lock() || row.locks_rows());
+    let holds = Definition::all().filter(|row| row.has_lock() || row.locks_rows());
     let locks: Vec<_> = holds.filter(|row| row.store == Store::MySql).map(|row| row.name).collect();
     let mut cases = vec![("mysql-lock", "none", "600s")];
     cases.extend(locks.iter().flat_map(|lock| [(*lock, "none", "15s"), (*lock, "notify", "15s")]));

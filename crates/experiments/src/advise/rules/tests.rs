@@ -23,12 +23,12 @@ fn fitting(case: &Case) -> (Vec<&'static str>, Vec<&'static str>) {
     let fits =
         assessments(&decide(case)).into_iter().filter(|(_, it)| it.is_ok()).map(|(id, _)| id);
     let (locks, others): (Vec<_>, Vec<_>) = fits.partition(|id| is_lock(*id));
-    let names = |ids: Vec<StrategyId>| ids.into_iter().map(|id| id.row().name).collect();
+    let names = |ids: Vec<StrategyId>| ids.into_iter().map(|id| id.name()).collect();
     (names(others), names(locks))
 }
 
 fn ruling_on(case: &Case, name: &str) -> Fit {
-    assessments(&decide(case)).into_iter().find(|(id, _)| id.row().name == name).unwrap().1
+    assessments(&decide(case)).into_iter().find(|(id, _)| id.name() == name).unwrap().1
 }
 
 #[track_caller]
@@ -46,7 +46,9 @@ fn all_cases() -> Vec<Case> {
         };
         pairs.map(set).collect()
     }
-    use {Backend::*, DoubleSale::*, WorkWhen::*};
+    use Backend::*;
+    use DoubleSale::*;
+    use WorkWhen::*;
     let kinds = [Change::Counter, Change::Row].map(|change| {
         [(AfterSale, false), (BeforeSale, false), (BeforeSale, true), (Once, false)].map(
             |(work_when, local_work)| Case { work_when, local_work, ..case(change, Forbidden) },
@@ -75,7 +77,7 @@ fn rulings_agree_with_the_advice() {
             assert!(case.is_job() && case.is_duplicate_harmful(), "{case:?}");
             continue;
         };
-        let row = strategy.row();
+        let row = strategy.definition();
         assert!(!case.calls_service() || is_atomic(row), "a lock during a call: {case:?}");
         let is_trivial = case.processes == Spread::One && !case.is_duplicate_harmful();
         assert!(strategy != StrategyId::Mutex || is_trivial, "{case:?}");
@@ -119,8 +121,8 @@ fn a_row_is_protected_in_its_database() {
     let case = case(Change::Row, DoubleSale::Forbidden);
     let (others, locks) = fitting(&case);
     for name in others {
-        let row = name.parse::<StrategyId>().unwrap().row();
-        assert!(row.family == Family::LockFree && row.store != Store::Redis, "{name}");
+        let row = name.parse::<StrategyId>().unwrap().definition();
+        assert!(row.family() == Family::LockFree && row.store != Store::Redis, "{name}");
     }
     assert_eq!(locks, ["layered", "fenced", "etcd", "zookeeper"]);
     assert!(rejection(&case, "atomic").contains("your row is in a database"));

@@ -5,21 +5,19 @@ use rand::{RngExt, SeedableRng, rngs::SmallRng, seq::SliceRandom};
 use serde::{Deserialize, Serialize};
 use tokio::time::Duration;
 
-use locklab_locks::{fault::Fault, mistake::Mistake};
-use locklab_shop::{order::Order, product::Product, strategy_key::StrategyKey};
+use locklab_locks::fault::Fault;
+use locklab_shop::{order::Order, product::Product};
 
 /// The plan of one buyer: what to do, and when.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Plan {
     /// The number of the buyer, from 0.
     pub buyer: u32,
-    pub strategy: StrategyKey,
     /// What to buy, and how. Only the first purchase has the id of this order.
     pub order: Order,
     /// If there are any, each purchase picks one of these at random, instead of the order's product.
     pub products: Vec<Product>,
     pub faults: Vec<Fault>,
-    pub mistake: Option<Mistake>,
     /// How long after the start the buyer begins.
     pub after: Duration,
     /// How long after the start the buyer keeps buying. `None`: it buys once.
@@ -30,12 +28,12 @@ pub struct Plan {
 
 impl Plan {
     /// A plan to buy once, at the start.
-    pub fn new(buyer: u32, strategy: StrategyKey, order: Order) -> Self {
+    pub fn new(buyer: u32, order: Order) -> Self {
         let products = Vec::new();
         let faults = Vec::new();
         let after = Duration::ZERO;
         let until = None;
-        Self { buyer, strategy, order, products, faults, mistake: None, after, until, leads: false }
+        Self { buyer, order, products, faults, after, until, leads: false }
     }
 
     /// The longest time that the plan may take, apart from delays by others.
@@ -74,11 +72,7 @@ mod tests {
     use locklab_shop::strategy::StrategyId;
 
     fn plan(buyer: u32) -> Plan {
-        Plan::new(
-            buyer,
-            StrategyId::default().into(),
-            Order::of(StrategyId::default(), Product::default()),
-        )
+        Plan::new(buyer, Order::of(StrategyId::default(), Product::default()))
     }
 
     #[test]

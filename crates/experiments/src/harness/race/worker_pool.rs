@@ -53,7 +53,7 @@ impl WorkerPool {
         let (sender, events) = mpsc::channel(1_024);
         Self {
             // For a duplicate name the last value wins, which is that of an embedded server.
-            environment: [&harness.config.environment()[..], &harness.lab.reach[..]].concat(),
+            environment: [&harness.config.environment()[..], &harness.lab.child_env[..]].concat(),
             workers: Vec::new(),
             event_timeout: MESSAGE_TIMEOUT,
             pending: 0,

@@ -28,7 +28,7 @@ use locklab_locks::{
 use locklab_report::RunEntry;
 use locklab_shop::{
     measure::clock,
-    order::{ExtendedOrder, Order},
+    order::Order,
     outcome::Outcome,
     shop::{Shop, leader::LeaderEvent},
 };
@@ -173,7 +173,6 @@ fn send_event(event: &WorkerEvent) {
 }
 
 /// Campaigns and leads in a loop, until the order is cancelled.
-#[expect(clippy::disallowed_fields, reason = "`leader` takes no added strategy")]
 async fn lead(shop: &Shop, order: &Order) -> Result<(), BackendError> {
     let Some(manager) = shop.leader_lock(order.strategy) else { return Ok(()) };
     let send_event = |career| send_event(&WorkerEvent::Career { at_ns: clock::now_ns(), career });
@@ -187,7 +186,7 @@ pub async fn buy(
     plan: Plan,
     start: Instant,
 ) -> Purchases {
-    let Plan { buyer, strategy, mut order, products, faults, mistake, after, until, .. } = plan;
+    let Plan { buyer, mut order, products, faults, after, until, .. } = plan;
     let deadline = start + until.unwrap_or_default();
     let mut purchases = Purchases::default();
     time::sleep_until(start + after).await;
@@ -197,12 +196,11 @@ pub async fn buy(
         if let Some(product) = products.get(index) {
             order.items[0].product = product.clone();
         }
-        order.faults = Faults::with_mistake(faults.clone(), mistake, Arc::clone(metrics));
+        order.faults = Faults::new(faults.clone(), Arc::clone(metrics));
         let began_ns = clock::now_ns();
-        let (receipt, is_contended) =
-            shop.execute(&ExtendedOrder::borrowed(strategy, &order)).await;
+        let receipt = shop.purchase(&order).await;
         let entry = RunEntry::new(buyer, &order, &receipt, began_ns, clock::now_ns());
-        purchases.push(entry, index, is_contended == Some(true));
+        purchases.push(entry, index, receipt.contended == Some(true));
         if Instant::now() >= deadline || receipt.outcome == Outcome::SoldOut {
             return purchases;
         }

@@ -2,9 +2,9 @@
 
 use maud::{Markup, html};
 
-use locklab_shop::{
-    strategy::details::{self, Command},
-    strategy_key::StrategyKey,
+use locklab_shop::strategy::{
+    StrategyId,
+    commands::{self, Command},
 };
 
 pub struct Protocol {
@@ -15,10 +15,10 @@ pub struct Protocol {
 
 /// A row-lock strategy that skips its row lock.
 pub const PLAIN_TRANSACTION: Protocol =
-    Protocol { title: "Transaction without a row lock", commands: details::PLAIN_TRANSACTION };
+    Protocol { title: "Transaction without a row lock", commands: commands::PLAIN_TRANSACTION };
 
-pub fn of(strategy: StrategyKey) -> Protocol {
-    let details = strategy.details();
+pub fn of(strategy: StrategyId) -> Protocol {
+    let details = strategy.definition();
     Protocol { title: details.title, commands: details.commands }
 }
 

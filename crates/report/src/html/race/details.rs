@@ -162,7 +162,7 @@ fn figures(part: &Part, run: Option<&Run>) -> Markup {
             ("Total time", format!("{} ms", short(run.duration_ms))),
             ("Purchase latency", of(|entry| entry.duration_ms)),
         ]);
-        if run.strategy != StrategyId::None.row().name {
+        if run.strategy != StrategyId::None.name() {
             rows.extend([
                 ("Lock wait", of(|entry| entry.wait_ms)),
                 ("Retries", retries.to_string()),

@@ -5,15 +5,18 @@ use crate::{
     LockOutcome,
     timeline::{EXPIRY, KILLED, PAUSED, Shade},
 };
-use locklab_locks::{mistake::Mistake, step::Step, wait::RetryPolicy};
-use locklab_shop::strategy::{Expected, Family};
+use locklab_locks::{step::Step, wait::RetryPolicy};
+use locklab_shop::{
+    mistake::Mistake,
+    strategy::{Expected, Family},
+};
 
 /// The scenarios whose only faults are on the timeline. Others also break backends or the network,
 /// so their timelines do not show the cause.
 const EXPLAINED: [&str; 4] = ["oversell", "crash", "pause", "deadlock"];
 
 pub fn stuck(raced: &StrategyRace<'_>) -> &'static str {
-    if raced.strategy.is_custom() {
+    if raced.strategy.definition().is_custom {
         return "The killed buyer's lock has no TTL, and still blocked the next buyer.";
     }
     "The first buyer was killed between `SETNX` and `PEXPIRE`. Its lock has no TTL, and blocks every \
@@ -23,40 +26,40 @@ pub fn stuck(raced: &StrategyRace<'_>) -> &'static str {
 pub fn of(raced: &StrategyRace<'_>, outcome: LockOutcome) -> &'static str {
     let cause = match outcome {
         // The causes below describe the commands of built-in strategies.
-        _ if raced.strategy.is_custom() => None,
+        _ if raced.strategy.definition().is_custom => None,
         _ if raced.scenario == "pitfalls" && raced.part.is_met() => Some(pitfall(raced)),
         _ if !EXPLAINED.contains(&raced.scenario) => None,
-        LockOutcome::SoldTwice | LockOutcome::LostUpdates => failure(raced),
-        LockOutcome::RefusedLateWrite if raced.strategy.row().has_fencing_token() => Some(
+        LockOutcome::Oversold | LockOutcome::LostUpdates => failure(raced),
+        LockOutcome::StaleWriteRejected if raced.strategy.definition().has_fencing_token() => Some(
             "One buyer's lock expired, and the next buyer got a higher fencing token. The late \
              write had the older token, so it was rejected.",
         ),
         // These scenarios stage an order of events, which only their checks confirm.
-        LockOutcome::SoldExactly if raced.scenario != "oversell" && !raced.part.is_met() => None,
-        LockOutcome::SoldExactly => retry_policy(raced).or_else(|| Some(success(raced))),
-        LockOutcome::RefusedLateWrite | LockOutcome::SoldWrongly => None,
+        LockOutcome::NoOversell if raced.scenario != "oversell" && !raced.part.is_met() => None,
+        LockOutcome::NoOversell => retry_policy(raced).or_else(|| Some(success(raced))),
+        LockOutcome::StaleWriteRejected | LockOutcome::Inconsistent => None,
     };
     cause.unwrap_or(match outcome {
-        LockOutcome::SoldTwice => "More units were sold than were in stock.",
+        LockOutcome::Oversold => "More units were sold than were in stock.",
         LockOutcome::LostUpdates => {
             "One buyer overwrote another buyer's sale, so the stock count is too high."
         }
-        LockOutcome::SoldWrongly => "The audit cannot account for every sale.",
-        LockOutcome::RefusedLateWrite => {
+        LockOutcome::Inconsistent => "The audit cannot account for every sale.",
+        LockOutcome::StaleWriteRejected => {
             "A buyer wrote after it had lost the lock, and that write was rejected."
         }
-        LockOutcome::SoldExactly => "No unit was sold more than once.",
+        LockOutcome::NoOversell => "No unit was sold more than once.",
     })
 }
 
 pub fn of_mistake(raced: &StrategyRace<'_>, mistake: Mistake, outcome: LockOutcome) -> String {
     let result = match outcome {
-        LockOutcome::SoldTwice | LockOutcome::LostUpdates => {
+        LockOutcome::Oversold | LockOutcome::LostUpdates => {
             "Several buyers read the same stock, and overwrote each other's sales."
         }
-        LockOutcome::SoldWrongly => "The audit cannot account for every sale.",
-        _ if raced.strategy.row().locks_rows() => "The row lock kept the stock correct.",
-        LockOutcome::RefusedLateWrite if raced.part.is_met() => {
+        LockOutcome::Inconsistent => "The audit cannot account for every sale.",
+        _ if raced.strategy.definition().locks_rows() => "The row lock kept the stock correct.",
+        LockOutcome::StaleWriteRejected if raced.part.is_met() => {
             "The data store rejected the writes with an old fencing token."
         }
         _ => "No sale was overwritten in this run, which does not make the mistake safe.",
@@ -78,7 +81,7 @@ fn pitfall(raced: &StrategyRace<'_>) -> &'static str {
 }
 
 fn failure(raced: &StrategyRace<'_>) -> Option<&'static str> {
-    let row = raced.strategy.row();
+    let row = raced.strategy.definition();
     Some(match row.expected {
         _ if raced.skips_row_lock() => {
             "A plain `SELECT` locks nothing, even in a transaction. Several buyers read the same \
@@ -123,7 +126,7 @@ fn retry_policy(raced: &StrategyRace<'_>) -> Option<&'static str> {
 }
 
 fn success(raced: &StrategyRace<'_>) -> &'static str {
-    let row = raced.strategy.row();
+    let row = raced.strategy.definition();
     let is_shared = row.has_lock() && row.expected != Expected::ExactOnOneServer;
     let mut spans = raced.timelines.iter().flat_map(|it| &it.lanes).flat_map(|lane| &lane.spans);
     if row.steps.contains(&Step::Take) && has_mark(raced, KILLED) {
@@ -172,7 +175,7 @@ fn success(raced: &StrategyRace<'_>) -> &'static str {
         return "`SELECT … FOR UPDATE` locks the row until the commit. Each buyer therefore read \
             the stock that the previous buyer had written.";
     }
-    if row.family == Family::LockFree {
+    if row.family() == Family::LockFree {
         return "A write succeeds only if the stock has not changed since it was read.";
     }
     if spans.any(|span| span.shade == Shade::Overlap) {

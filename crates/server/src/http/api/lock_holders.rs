@@ -23,8 +23,8 @@ use locklab_api::{
 };
 use locklab_locks::lock::{ReleaseOutcome, holders::Expiry};
 use locklab_shop::{
-    shop::lock_holders::{HeldLock, HolderKind, ListedLock, LockListing, LookupFailure, Unseen},
-    strategy_key::StrategyKey,
+    shop::lock_holders::{HeldLock, HolderKind, LockListing, LookupFailure},
+    strategy::StrategyId,
 };
 
 /// The locks that are currently held.
@@ -36,7 +36,6 @@ pub struct LocksReply {
     /// products that were recently requested or reset on this instance.
     products: usize,
     /// The locks whose state could not be determined.
-    #[schema(value_type = Vec<Unseen>)]
     unseen: Vec<LookupFailure>,
 }
 
@@ -51,7 +50,7 @@ pub struct LockReply {
     /// The strategies that use this same lock. Their purchases exclude each other. An added
     /// strategy is listed only while it holds the lock on this instance, or if no other uses it.
     #[schema(value_type = Vec<String>)]
-    strategies: Vec<StrategyKey>,
+    strategies: Vec<StrategyId>,
     /// The kind of holder.
     holder: HolderKind,
     /// The strategy that acquired the lock; null if unknown to this instance.
@@ -84,10 +83,9 @@ pub enum EndsKind {
     Never,
 }
 
-impl From<&ListedLock> for LockReply {
-    fn from(held: &ListedLock) -> Self {
-        let ListedLock { lock, strategy, strategies } = held;
-        let HeldLock { product, name, holder, kind, holding, waiting, .. } = lock;
+impl From<&HeldLock> for LockReply {
+    fn from(held: &HeldLock) -> Self {
+        let HeldLock { product, name, holder, kind, holding, waiting, strategy, strategies } = held;
         let (ends, left_ms) = match holder.ends {
             Expiry::After(remaining) => (EndsKind::Ttl, Some(remaining.as_millis() as u64)),
             Expiry::WithHolder => (EndsKind::Connection, None),
@@ -100,7 +98,7 @@ impl From<&ListedLock> for LockReply {
             name: name.clone(),
             strategies: strategies.clone(),
             holder: *kind,
-            lock: strategy.map(|it| it.row().name),
+            lock: strategy.map(|it| it.name()),
             order_id: order_id.map(|id| id.as_str().to_owned()),
             token: holder.owner.to_string(),
             held_ms: holding.map(|it| it.since.elapsed().as_millis() as u64),

@@ -30,11 +30,14 @@ use locklab_api::{
         problem::{Problem, Responses, describe_responses},
     },
 };
-use locklab_locks::{mistake::Mistake, step::Step};
+use locklab_locks::step::Step;
 use locklab_shop::{
     backends::BackendStatus,
-    strategy::server::{Backend, Store},
-    strategy_key::StrategyKey,
+    mistake::Mistake,
+    strategy::{
+        StrategyId,
+        server::{Backend, Store},
+    },
 };
 
 /// Every strategy.
@@ -92,26 +95,26 @@ pub async fn strategies(State(app): State<Arc<App>>, headers: HeaderMap) -> Resp
         return ui::strategies::page(&app.shop, &app.backends, app.admin_token.is_some())
             .into_response();
     }
-    let describe = |strategy: StrategyKey| {
-        let row = strategy.row();
+    let describe = |strategy: StrategyId| {
+        let row = strategy.definition();
         let reason = app.shop.unavailable_reason(strategy, &app.backends);
         StrategyReply {
             name: row.name,
             summary: row.summary,
             store: row.store,
-            lock_service: strategy.lock_service(),
+            lock_service: strategy.definition().lock_service(),
             expected: row.expected.to_string(),
             available: reason.is_none(),
             reason,
-            sells_carts: row.sells_carts,
+            sells_carts: row.sells_carts(),
             extends_leases: row.extends_leases,
             renews_leases: row.renews_leases,
             steps: row.steps,
             mistakes: row.mistakes().collect(),
         }
     };
-    let strategies = StrategyKey::all().filter(|it| !it.is_added()).map(describe).collect();
-    let added = StrategyKey::all().filter(|it| it.is_added()).map(describe).collect();
+    let strategies = StrategyId::all().filter(|it| !it.is_added()).map(describe).collect();
+    let added = StrategyId::all().filter(|it| it.is_added()).map(describe).collect();
     Json(StrategiesReply { strategies, added }).into_response()
 }
 

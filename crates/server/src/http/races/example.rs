@@ -12,7 +12,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::presets::Lesson;
 use locklab_cli::Config;
-use locklab_experiments::{ProgressHandle, carry_out};
+use locklab_experiments::{ProgressHandle, run_on_lab};
 use locklab_lab::Lab;
 use locklab_report::{Report, html};
 
@@ -72,7 +72,7 @@ async fn race(stop: &CancellationToken) -> Result<Report, String> {
         format!("It needs an embedded Redis of its own. {error}. Then restart Locklab.")
     })?;
     let lab = Arc::new(lab);
-    let report = carry_out(&lab, &config, &command, &ProgressHandle::default(), stop).await;
+    let report = run_on_lab(&lab, &config, &command, &ProgressHandle::default(), stop).await;
     if let Some(lab) = Arc::into_inner(lab) {
         lab.close().await;
     }

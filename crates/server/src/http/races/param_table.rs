@@ -5,8 +5,8 @@ use locklab_api::request::{
     param_table::Parameter,
     param_types::{BoundedDuration, BoundedInt, NamedVariant},
 };
-use locklab_locks::{mistake::Mistake, wait::RetryPolicy};
-use locklab_shop::strategy_key::StrategyKey;
+use locklab_locks::wait::RetryPolicy;
+use locklab_shop::{mistake::Mistake, strategy::StrategyId};
 
 pub type Buyers = BoundedInt<u64, 2, { BUYERS_MAX }>;
 pub type RaceStock = BoundedInt<u64, 1, { STOCK_MAX }>;
@@ -19,7 +19,7 @@ impl NamedVariant for Lesson {}
 
 pub static LESSON: Parameter<Lesson> =
     Parameter::new("lesson", Some("no-lock"), "The preset race to run.");
-pub static RACE_STRATEGIES: Parameter<StrategyKey> =
+pub static RACE_STRATEGIES: Parameter<StrategyId> =
     Parameter::new("lock", None, "The strategies to race, one after another.")
         .repeatable(LOCKS_MAX);
 pub static BUYERS: Parameter<Buyers> =

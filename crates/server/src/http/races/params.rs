@@ -16,8 +16,8 @@ use locklab_api::{
     },
     response::problem::Problem,
 };
-use locklab_locks::{duration, mistake::Mistake};
-use locklab_shop::strategy::Strategy;
+use locklab_locks::duration;
+use locklab_shop::{mistake::Mistake, registry::Definition};
 
 parameters!(RaceParameters: LESSON, RACE_STRATEGIES, BUYERS, RACE_STOCK, WORK, RACE_TTL, RACE_RETRY, RACE_MISTAKE, SEED);
 
@@ -56,18 +56,18 @@ impl RaceRequest {
         let mistake = value(fields, lesson, &RACE_MISTAKE, |it| it.name().to_owned())?;
         let mut locks = Vec::new();
         for lock in fields.take_all(&RACE_STRATEGIES)? {
-            if let Some(required) = lesson.unmet_requirement(lock.row()) {
+            if let Some(required) = lesson.unmet_requirement(lock.definition()) {
                 let detail = format!(
                     "this lesson does not support lock={}. Use {required}, such as lock={}",
-                    lock.row().name,
+                    lock.name(),
                     lesson.about().locks[0]
                 );
                 return Err(Problem::invalid("lock", detail, required));
             }
             if let Some((_, mistake)) = &mistake {
-                require_mistake(lock.row(), mistake)?;
+                require_mistake(lock.definition(), mistake)?;
             }
-            locks.push(lock.row().name);
+            locks.push(lock.name());
         }
         if locks.is_empty() {
             locks = lesson.about().locks.to_vec();
@@ -143,7 +143,7 @@ pub fn require_units(given: &[(String, String)], query: &Fields) -> Result<(), P
     Ok(())
 }
 
-fn require_mistake(strategy: &Strategy, mistake: &str) -> Result<(), Problem> {
+fn require_mistake(strategy: &Definition, mistake: &str) -> Result<(), Problem> {
     let valid = Vec::from_iter(strategy.mistakes().map(Mistake::name));
     if valid.contains(&mistake) {
         return Ok(());

@@ -2,7 +2,7 @@
 
 use strum::{EnumString, IntoStaticStr, VariantArray};
 
-use locklab_shop::strategy::{Family, Strategy};
+use locklab_shop::{registry::Definition, strategy::Family};
 
 pub const BUYERS_MAX: u64 = 200;
 pub const STOCK_MAX: u64 = 1_000;
@@ -165,17 +165,17 @@ impl Lesson {
     }
 
     /// What a strategy must be for this lesson, if this one is not.
-    pub fn unmet_requirement(self, row: &Strategy) -> Option<&'static str> {
+    pub fn unmet_requirement(self, row: &Definition) -> Option<&'static str> {
         match self {
             Self::MissingTtl | Self::LateRelease if !row.has_redis_lock() => {
                 Some("a lock in Redis")
             }
-            Self::Deadlock if !row.sells_carts => {
+            Self::Deadlock if !row.sells_carts() => {
                 Some("a strategy that can sell several products in one purchase")
             }
             Self::Retries | Self::Mistake if !row.has_lock() => Some("a lock"),
-            Self::Transaction if row.key().is_custom() => Some("a built-in row lock"),
-            Self::Transaction if row.family != Family::LockFree || !row.locks_rows() => {
+            Self::Transaction if row.is_custom => Some("a built-in row lock"),
+            Self::Transaction if row.family() != Family::LockFree || !row.locks_rows() => {
                 Some("a strategy whose only lock is a row lock")
             }
             _ => None,

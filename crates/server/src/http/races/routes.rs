@@ -38,7 +38,7 @@ use locklab_api::{
     },
     response::{json::Json, problem::Problem},
 };
-use locklab_experiments::Doing;
+use locklab_experiments::CurrentStep;
 
 const RENDER_INTERVAL: Duration = Duration::from_millis(250);
 
@@ -183,11 +183,11 @@ async fn start(
 async fn render_progress(app: Arc<App>, race: Arc<Race>) {
     let mut updates = race.shown.subscribe();
     loop {
-        let Doing { what, on_sale } = race.watched.lock().clone();
+        let CurrentStep { what, on_sale } = race.watched.lock().clone();
         let mut tally = None;
         let mut presence = None;
-        if let Some((stand_in, product)) = &on_sale {
-            tally = app.shop.tally(product, stand_in.row().store).await.ok().flatten();
+        if let Some((strategy, product)) = &on_sale {
+            tally = app.shop.tally(product, strategy.definition().store).await.ok().flatten();
             let is_in_process = race.wanted.lesson == Lesson::NoLock;
             presence = is_in_process.then(|| app.shop.metrics().presence.total(product));
         }

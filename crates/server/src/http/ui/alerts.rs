@@ -22,7 +22,7 @@ use crate::http::{
 };
 use locklab_locks::clients::status::ServerStatus;
 use locklab_report::{counted, html::prose};
-use locklab_shop::{backends::Backends, strategy_key::StrategyKey};
+use locklab_shop::{backends::Backends, registry::Definition, strategy::StrategyId};
 
 /// Pages warn of a backend that uses more than this fraction of its capacity.
 const FULLNESS_THRESHOLD: f64 = 0.8;
@@ -91,7 +91,8 @@ fn all_clear(problems: &[Alert]) -> &'static str {
 
 /// A sentence for each backend of a custom lock. Without a health check, it may be down unnoticed.
 fn unmonitored() -> Markup {
-    let backends: BTreeSet<_> = StrategyKey::all().filter_map(StrategyKey::own_backend).collect();
+    let backends: BTreeSet<_> =
+        StrategyId::all().filter_map(|it| it.definition().own_backend).collect();
     html! { @for backend in backends { " Locklab does not monitor " code { (backend) } "." } }
 }
 
@@ -208,8 +209,8 @@ fn item(firing: &Alert) -> Markup {
 /// Backends that are unavailable, with the strategies that need them, or almost full.
 fn servers(backends: &Backends) -> Vec<Alert> {
     let mut missing: BTreeMap<String, Vec<&str>> = BTreeMap::new();
-    for strategy in StrategyKey::rows().filter(|it| backends.has(it)) {
-        if let Some(reason) = backends.unavailable_reason(strategy) {
+    for strategy in Definition::all().filter(|it| backends.has(it.id)) {
+        if let Some(reason) = backends.unavailable_reason(strategy.id) {
             missing.entry(reason).or_default().push(strategy.name);
         }
     }

@@ -32,7 +32,7 @@ use locklab_api::{
     response::problem::Problem,
     scrape::Scrape,
 };
-use locklab_shop::strategy_key::StrategyKey;
+use locklab_shop::strategy::StrategyId;
 
 const INTERVAL: Duration = Duration::from_secs(1);
 
@@ -94,7 +94,7 @@ fn ended_races(app: &App) -> Vec<String> {
 }
 
 /// The strategies of all races but these.
-fn raced_strategies(app: &App, except: &[String]) -> Vec<StrategyKey> {
+fn raced_strategies(app: &App, except: &[String]) -> Vec<StrategyId> {
     let races = app.races.all();
     let races = races.iter().filter(|race| !except.contains(&race.id));
     races.flat_map(|race| race.wanted.all("lock")).filter_map(|name| name.parse().ok()).collect()

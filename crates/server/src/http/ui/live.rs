@@ -32,7 +32,7 @@ use locklab_api::{
     scrape::{Buckets, Counts},
 };
 use locklab_report::summary::short;
-use locklab_shop::{outcome::Outcome, strategy_key::StrategyKey};
+use locklab_shop::{outcome::Outcome, strategy::StrategyId};
 
 /// How many of the latest samples give the current throughput.
 const RATE_SAMPLES: usize = 3;
@@ -275,7 +275,7 @@ fn strategies(series_store: &TimeSeriesStore) -> Markup {
     }
 }
 
-fn row(id: StrategyKey, counts: &Counts) -> Markup {
+fn row(id: StrategyId, counts: &Counts) -> Markup {
     let count = |count: f64| (ui::format_thousands(count), true);
     let fault = |count: f64| (ui::format_thousands(count), count == 0.0);
     let measure = |text: Option<String>| (text.unwrap_or_else(|| "–".to_owned()), true);
@@ -296,7 +296,7 @@ fn row(id: StrategyKey, counts: &Counts) -> Markup {
     ];
     html! {
         tr {
-            th scope="row" { (ui::strategy_name(id.row().name)) }
+            th scope="row" { (ui::strategy_name(id.name())) }
             (ui::numbers(&COLUMNS, cells))
         }
     }

@@ -7,8 +7,8 @@ use locklab_locks::lock::holders::Expiry;
 use locklab_report::{counted, html::prose};
 use locklab_shop::{
     product::Product,
-    shop::lock_holders::{HeldLock, HolderKind, ListedLock, LockListing, LookupFailure},
-    strategy_key::StrategyKey,
+    shop::lock_holders::{HeldLock, HolderKind, LockListing, LookupFailure},
+    strategy::StrategyId,
 };
 use tokio::time::Duration;
 
@@ -50,9 +50,9 @@ pub fn one(
     requires_token: bool,
     rejection: Option<&str>,
 ) -> Page {
-    let revocable = locks.held.iter().filter_map(|ListedLock { lock, strategy, .. }| {
+    let revocable = locks.held.iter().filter_map(|lock| {
         let order_id = lock.holding.as_ref()?.order_id.as_ref()?;
-        Some((order_id.as_str(), strategy.as_ref()?.row().name))
+        Some((order_id.as_str(), lock.strategy?.name()))
     });
     let main = html! {
         @if let Some(rejection) = rejection { p.verdict.not-passed role="alert" { (rejection) } }
@@ -112,9 +112,8 @@ pub fn table(locks: &LockListing) -> Markup {
     }
 }
 
-fn row(held: &ListedLock) -> Markup {
-    let ListedLock { lock, strategy, strategies } = held;
-    let HeldLock { product, name, holder, kind, holding, waiting, .. } = lock;
+fn row(held: &HeldLock) -> Markup {
+    let HeldLock { product, name, holder, kind, holding, waiting, strategy, strategies } = held;
     let since = holding.as_ref().map(|it| it.since.elapsed());
     html! {
         tr {
@@ -128,7 +127,7 @@ fn row(held: &ListedLock) -> Markup {
                 br;
                 span.seen {
                     @if let (Some(holding), Some(strategy)) = (holding, strategy) {
-                        (ui::strategy_name(strategy.row().name)) ", "
+                        (ui::strategy_name(strategy.name())) ", "
                         @if let Some(id) = &holding.order_id {
                             "order " (id.as_str().get(..8).unwrap_or_default()) "…, "
                         }
@@ -165,11 +164,11 @@ fn holder_label(kind: HolderKind) -> &'static str {
     }
 }
 
-fn names(strategies: &[StrategyKey]) -> Markup {
+fn names(strategies: &[StrategyId]) -> Markup {
     html! {
         @for (index, id) in strategies.iter().enumerate() {
             @if index > 0 { ", " }
-            code { (id.row().name) }
+            code { (id.name()) }
         }
     }
 }

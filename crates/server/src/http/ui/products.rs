@@ -30,15 +30,14 @@ use locklab_api::{
 };
 use locklab_report::{LockOutcome, counted, html as reports, timeline::from_history};
 use locklab_shop::{
-    audit::Verdict,
+    audit::AuditResult,
     history::{EventKind, Record},
     measure::clock,
     outcome::Outcome,
     product::Product,
     shop::recent_products::ListedProduct,
     stock::{AuditInput, ledger::Tally},
-    strategy::server::Store,
-    strategy_key::StrategyKey,
+    strategy::{StrategyId, server::Store},
 };
 
 /// The most products that the list audits, in all and of one family.
@@ -76,8 +75,8 @@ pub async fn products(State(app): State<Arc<App>>, uri: Uri) -> Result<Page, Pro
 }
 
 /// The query of a link to a product. Browsers would remove `.` and `..` from a path.
-fn query_of(product: &Product, strategy: Option<StrategyKey>) -> String {
-    let lock = strategy.map(|id| format!("&lock={}", id.row().name)).unwrap_or_default();
+fn query_of(product: &Product, strategy: Option<StrategyId>) -> String {
+    let lock = strategy.map(|id| format!("&lock={}", id.name())).unwrap_or_default();
     format!("?product={product}{lock}")
 }
 
@@ -137,7 +136,7 @@ const COLUMNS: [&str; 4] = ["Result", "Sold / Stock", "Last strategy", "Last req
 
 struct AuditSummary {
     tally: Tally,
-    verdict: Verdict,
+    verdict: AuditResult,
     lock_outcome: Option<LockOutcome>,
     /// Whether the store may have lost sales, so that it cannot rule out an oversell.
     may_have_lost_sales: bool,
@@ -148,7 +147,7 @@ struct AuditSummary {
 impl AuditSummary {
     fn of(evidence: &AuditInput) -> Self {
         let AuditInput { tally, history, is_replaced, .. } = evidence;
-        let verdict = Verdict::over(evidence);
+        let verdict = AuditResult::over(evidence);
         let refused = EventKind::Fail { outcome: Outcome::Fenced };
         let mut events = history.iter().flat_map(|record| &record.events);
         let lock_outcome =
@@ -166,7 +165,7 @@ impl AuditSummary {
         html! {
             span.pill.(if is_unsure { "seen" } else { reports::colour(lock_outcome) }) {
                 (lock_outcome.words())
-                @if lock_outcome == LockOutcome::SoldTwice { " by " (self.tally.oversold()) }
+                @if lock_outcome == LockOutcome::Oversold { " by " (self.tally.oversold()) }
                 @if is_unsure { " in the records that remain" }
             }
         }
@@ -178,7 +177,7 @@ fn row(
     audited: Option<&AuditSummary>,
 ) -> Markup {
     let recorded = audited.and_then(|audit_summary| audit_summary.last_lock.as_deref());
-    let lock = strategy.map(|id| id.row().name).or(recorded);
+    let lock = strategy.map(|id| id.name()).or(recorded);
     html! {
         tr {
             th scope="row" {

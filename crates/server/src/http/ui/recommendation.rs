@@ -135,12 +135,12 @@ fn inputs(query: &[(String, String)], decision: &Decision) -> Markup {
 
 fn card(app: &App, decision: &Decision) -> Markup {
     let advice = &decision.advice;
-    let measured = advice.measured_as.and_then(|id| docs::measured(id.row().name));
+    let measured = advice.measured_as.and_then(|id| docs::measured(id.name()));
     html! {
         section.panel.answer-card aria-label="Recommendation" {
             p.kicker {
                 "Recommendation"
-                @if let Some(id) = advice.strategy { " " (strategy_name(id.row().name)) }
+                @if let Some(id) = advice.strategy { " " (strategy_name(id.name())) }
             }
             h2 { (prose(advice.headline)) }
             p { (prose(advice.reason)) }
@@ -195,13 +195,13 @@ fn cost(measured: &Measured) -> Markup {
 
 /// Starts a race between the strategy and no lock, or says how to enable that.
 fn race(app: &App, strategy: Option<StrategyId>) -> Markup {
-    let Some(row) = strategy.map(StrategyId::row) else {
+    let Some(row) = strategy.map(StrategyId::definition) else {
         return html! { a.button href="/?lesson=pause" { "See a lock fail" } };
     };
     html! {
-        @match app.backends.unavailable_reason(row) {
+        @match app.backends.unavailable_reason(row.id) {
             None if app.admin_token.is_none() => form method="post" action="/races" {
-                input type="hidden" name="lock" value=(StrategyId::None.row().name);
+                input type="hidden" name="lock" value=(StrategyId::None.name());
                 input type="hidden" name="lock" value=(row.name);
                 button type="submit" { "Race it against no lock" }
             },

@@ -7,9 +7,9 @@ use crate::http::ui::{self, Page, docs};
 use locklab_report::html::prose;
 use locklab_shop::{
     backends::Backends,
+    registry::Definition,
     shop::Shop,
-    strategy::{Expected, Family, Strategy, StrategyId},
-    strategy_key::StrategyKey,
+    strategy::{Expected, Family, StrategyId},
 };
 
 /// An entry of the shortlist.
@@ -63,8 +63,8 @@ const SHORTLIST: [ShortlistEntry; 5] = [
 
 const GROUPS: [&str; 3] = ["Data store only", "Distributed locks", "Unsafe baselines"];
 
-fn group(row: &Strategy) -> &'static str {
-    match row.family {
+fn group(row: &Definition) -> &'static str {
+    match row.family() {
         Family::LockFree => GROUPS[0],
         Family::Lock if row.is_safe_on_many() => GROUPS[1],
         Family::Lock => GROUPS[2],
@@ -82,7 +82,7 @@ pub fn page(shop: &Shop, backends: &Backends, requires_token: bool) -> Page {
             a href="/which" { "answer a few questions" } "."
         }
         ol.shortlist { @for pick in &SHORTLIST { (card(pick)) } }
-        @if let Some(measured) = docs::measured(StrategyId::Safe.row().name) {
+        @if let Some(measured) = docs::measured(StrategyId::Safe.name()) {
             p.note {
                 "The tables show purchases per second. On a hot key, all clients buy the same \
                  product; uncontended, each buys a different one. Latency is measured with a single \
@@ -99,7 +99,7 @@ pub fn page(shop: &Shop, backends: &Backends, requires_token: bool) -> Page {
                     span { "Strategy" } span { "Guarantee" } span.store { "Data store" }
                     @for cost in COSTS { span.number { (cost) } }
                 }
-                @for strategy in StrategyKey::all().filter(|it| group(it.row()) == name) {
+                @for strategy in StrategyId::all().filter(|it| group(it.definition()) == name) {
                     @let unavailable = shop.unavailable_reason(strategy, backends);
                     (entry(strategy, unavailable.as_deref(), requires_token))
                 }
@@ -112,9 +112,9 @@ pub fn page(shop: &Shop, backends: &Backends, requires_token: bool) -> Page {
 const COSTS: [&str; 3] = ["Hot key", "Uncontended", "p50 latency"];
 
 /// The values for [`COSTS`]. `None` if the strategy is not benchmarked.
-fn costs(row: &Strategy) -> Option<[String; 3]> {
+fn costs(row: &Definition) -> Option<[String; 3]> {
     let docs::Measured { hot_key_throughput, uncontended_throughput, p50_ms, .. } =
-        docs::measured(row.name).filter(|_| !row.key().is_custom())?;
+        docs::measured(row.name).filter(|_| !row.is_custom)?;
     Some([
         format!("{hot_key_throughput}/s"),
         format!("{uncontended_throughput}/s"),
@@ -122,7 +122,7 @@ fn costs(row: &Strategy) -> Option<[String; 3]> {
     ])
 }
 
-fn cost_list(row: &Strategy) -> Markup {
+fn cost_list(row: &Definition) -> Markup {
     html! {
         @if let Some(costs) = costs(row) {
             dl.costs {
@@ -138,7 +138,7 @@ fn cost_list(row: &Strategy) -> Markup {
 fn round_trips(id: StrategyId) -> Markup {
     html! {
         dl.costs {
-            @if let Some(measured) = docs::measured(id.row().name) {
+            @if let Some(measured) = docs::measured(id.name()) {
                 div { dt { "Round trips per purchase" } dd { (measured.round_trips) } }
             }
         }
@@ -147,7 +147,7 @@ fn round_trips(id: StrategyId) -> Markup {
 
 fn card(ShortlistEntry { id, title, use_if, risk, also }: &ShortlistEntry) -> Markup {
     let link = |id: &StrategyId| {
-        html! { a href={ "#" (id.row().name) } { (ui::strategy_name(id.row().name)) } }
+        html! { a href={ "#" (id.name()) } { (ui::strategy_name(id.name())) } }
     };
     html! {
         li.panel {
@@ -164,17 +164,17 @@ fn card(ShortlistEntry { id, title, use_if, risk, also }: &ShortlistEntry) -> Ma
     }
 }
 
-fn entry(strategy: StrategyKey, unavailable: Option<&str>, requires_token: bool) -> Markup {
-    let row = strategy.row();
+fn entry(strategy: StrategyId, unavailable: Option<&str>, requires_token: bool) -> Markup {
+    let row = strategy.definition();
     let (class, guarantee) = guarantee(row.expected);
     let costs = costs(row).unwrap_or_else(|| COSTS.map(|_| "–".to_owned()));
     html! {
         details {
             summary.columns {
-                span { (ui::strategy_name(row.name)) " " small { (strategy.details().mechanism) } }
+                span { (ui::strategy_name(row.name)) " " small { (strategy.definition().mechanism) } }
                 span {
                     span.pill.(class) { (guarantee) }
-                    @if strategy.is_custom() { " " small { "declared" } }
+                    @if strategy.definition().is_custom { " " small { "declared" } }
                 }
                 span.store { span.unseen { "Data store: " } (row.store.name()) }
                 @for (name, cost) in COSTS.iter().zip(&costs) {
@@ -186,7 +186,7 @@ fn entry(strategy: StrategyKey, unavailable: Option<&str>, requires_token: bool)
                 dl {
                     dt { "Guarantee" }
                     dd {
-                        @if strategy.is_custom() { "As declared in your definition: " }
+                        @if strategy.definition().is_custom { "As declared in your definition: " }
                         (prose(row.expected.description()))
                     }
                     dt { "Protocol" } dd { (prose(row.summary)) }
@@ -200,7 +200,7 @@ fn entry(strategy: StrategyKey, unavailable: Option<&str>, requires_token: bool)
                             }
                         }
                     }
-                    @if let Some(name) = strategy.lock_service() {
+                    @if let Some(name) = strategy.definition().lock_service() {
                         dt { "Lock service" } dd { code { (name) } }
                     }
                     dt { "Data store" } dd { code { (row.store.name()) } }

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use proptest::{prelude::*, sample::Index};
 
 use crate::{
-    audit::{Overlaps, Verdict, judge},
+    audit::{AuditResult, Overlaps, judge},
     history::{
         Event, EventKind,
         examples::{event, granted, released},
@@ -24,19 +24,19 @@ fn tally(shop: &SimulatedShop) -> Tally {
     Tally { initial, stock, sold }
 }
 
-fn verdict(shop: &SimulatedShop) -> Verdict {
+fn verdict(shop: &SimulatedShop) -> AuditResult {
     let records = shop.records();
     judge(&tally(shop), &records, records.len() as u64)
 }
 
 /// The kinds of findings in the evidence.
-fn kinds(verdict: &Verdict) -> BTreeSet<&str> {
+fn kinds(verdict: &AuditResult) -> BTreeSet<&str> {
     verdict.evidence.iter().filter_map(|line| line.split_once(": ")).map(|(kind, _)| kind).collect()
 }
 
 /// Checks that the audit finds this kind of anomaly, and nothing else but `also` and the findings
 /// that paused holders cause.
-fn find(shop: &SimulatedShop, kind: &str, also: &[&str]) -> Result<Verdict, TestCaseError> {
+fn find(shop: &SimulatedShop, kind: &str, also: &[&str]) -> Result<AuditResult, TestCaseError> {
     let verdict = verdict(shop);
     prop_assert!(!verdict.ok && kinds(&verdict).contains(kind), "{verdict:#?}");
     let may_be = |it: &&str| [kind, "stale holder"].contains(it) || also.contains(it);

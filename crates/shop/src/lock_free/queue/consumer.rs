@@ -191,7 +191,7 @@ impl Consumers {
         cancel_token: &CancellationToken,
     ) -> Result<(), BackendError> {
         let owners = self.recorder.lease_owners();
-        let owner_guard = owners.register(StrategyId::Queue.into(), product, lease.token(), None);
+        let owner_guard = owners.register(StrategyId::Queue, product, lease.token(), None);
         self.metrics.elections.increment(1);
         // Before the limit of renewals: a lease is better released than lost.
         let until = Instant::now() + ttl * (HOLD_TTLS_MAX / 2);
@@ -224,8 +224,7 @@ impl Consumers {
         let faults = self.tickets.faults(ticket).await?;
         let order_id = &ticket.key.order_id;
         let run_id = ticket.run_id.clone();
-        let mut recorder =
-            self.recorder.attach(StrategyId::Queue.into(), order_id, run_id, [product]);
+        let mut recorder = self.recorder.attach(StrategyId::Queue, order_id, run_id, [product]);
         recorder.learn(0, &ticket.key.generation);
         let since_ns = recorder.now();
         note_grant(&mut recorder, 0, lease, since_ns);
@@ -307,7 +306,7 @@ impl Consumers {
             quantity: *quantity,
             fencing_token,
         };
-        let strategy = Some(StrategyId::Queue.into());
+        let strategy = Some(StrategyId::Queue);
         let written = self.stock.write_sales(strategy, &[sale], Some(key), Some(&times)).await;
         let served = match faults.reply(Step::Write, written)? {
             WriteOutcome::Sold(sales) => {
@@ -316,7 +315,7 @@ impl Consumers {
                     note_sale(recorder, (0, since_ns), sale, fencing_token);
                 }
                 let items = [Item { product: product.clone(), quantity: *quantity }];
-                self.oversells.count(&self.stock, StrategyId::Queue.into(), &items, &sales).await;
+                self.oversells.count(&self.stock, StrategyId::Queue, &items, &sales).await;
                 TicketOutcome::Completed
             }
             WriteOutcome::Repeated(_) => TicketOutcome::Completed,

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use tokio::time::{self, Duration, Instant};
 
-use crate::{order::Order, stock::redis::refused, strategy::Strategy};
+use crate::{order::Order, registry::Definition, stock::redis::refused};
 use locklab_locks::{
     clients::{metrics::Op, redis::RedisClient, subscription::Subscription},
     error::BackendError,
@@ -21,7 +21,7 @@ const GAP_MAX: Duration = Duration::from_secs(1);
 pub struct GetThenSet {
     lock: Arc<dyn Lock>,
     redis: Arc<RedisClient>,
-    strategy: &'static Strategy,
+    strategy: &'static Definition,
     /// In an application, this is one round trip. Here, `delay` widens it as it widens the gap
     /// between read and write, so that a small load test hits it.
     gap: Duration,
@@ -31,7 +31,7 @@ impl GetThenSet {
     pub fn new(
         lock: Arc<dyn Lock>,
         redis: Arc<RedisClient>,
-        strategy: &'static Strategy,
+        strategy: &'static Definition,
         order: &Order,
     ) -> Self {
         Self { lock, redis, strategy, gap: order.delay.min(GAP_MAX) }

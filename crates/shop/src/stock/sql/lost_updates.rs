@@ -4,7 +4,7 @@
 //! migration, and so rights that the user of an existing database may not have.
 
 use super::transaction::Transaction;
-use crate::{product::Product, stock::ledger::Sold, strategy_key::StrategyKey};
+use crate::{product::Product, stock::ledger::Sold, strategy::StrategyId};
 use locklab_locks::{
     clients::{metrics::Op, sql::Session},
     error::BackendError,
@@ -22,14 +22,14 @@ impl Transaction {
     /// The database did not answer, or rejected a statement: nothing is committed.
     pub(crate) async fn record_lost_update(
         &mut self,
-        strategy: StrategyKey,
+        strategy: StrategyId,
         product: &Product,
         sale: &Sold,
     ) -> Result<(), BackendError> {
         if sale.lost_updates() == 0 {
             return Ok(());
         }
-        let name = strategy.row().name;
+        let name = strategy.name();
         let generation = sale.generation.0.as_str();
         let values =
             [MARK.into(), product.as_str().into(), name.into(), generation.into(), i64::MAX.into()];
@@ -55,7 +55,7 @@ pub(super) async fn last_strategy(
     session: &mut Session,
     product: &Product,
     sale: &Sold,
-) -> Result<Option<StrategyKey>, BackendError> {
+) -> Result<Option<StrategyId>, BackendError> {
     let sql = "SELECT claim FROM locklab_answers WHERE generation = ? AND name = ? AND answer = ?";
     let values = [MARK.into(), product.as_str().into(), sale.generation.0.as_str().into()];
     let rows: Vec<(String,)> = session.rows(Op::Tally, sql, &values).await?;

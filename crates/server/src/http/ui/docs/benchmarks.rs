@@ -46,7 +46,7 @@ fn lookup(page: &'static str, strategy: &str) -> Option<Measured> {
 
 #[cfg(test)]
 mod tests {
-    use locklab_shop::strategy::table::STRATEGIES;
+    use locklab_shop::registry::Definition;
 
     use super::*;
 
@@ -72,9 +72,10 @@ mod tests {
     /// A new strategy has no row until the next `make bench`.
     #[test]
     fn every_benchmarked_strategy_has_figures() {
-        let count = STRATEGIES.iter().filter_map(|row| measured(row.name)).count();
+        let count = Definition::standard().filter_map(|row| measured(row.name)).count();
         assert!(count >= 21, "a released strategy has lost its figures; run `make bench`");
-        for row in STRATEGIES.iter().filter(|row| PAGE.contains(&format!("| `{}`", row.name))) {
+        for row in Definition::standard().filter(|row| PAGE.contains(&format!("| `{}`", row.name)))
+        {
             let found = measured(row.name)
                 .map(|it| [it.hot_key_throughput, it.uncontended_throughput, it.p50_ms]);
             let is_number = |figure: &&str| figure.replace(',', "").parse::<f64>().is_ok();

@@ -17,7 +17,7 @@ use locklab_report::{
     picture::{Curve, TimeSeries},
     svg,
 };
-use locklab_shop::{outcome::Outcome, strategy_key::StrategyKey};
+use locklab_shop::{outcome::Outcome, strategy::StrategyId};
 
 /// The width of a chart in pixels. It fits a phone, or a third of a wide screen.
 const CHART_WIDTH: i32 = 356;
@@ -230,13 +230,13 @@ fn hold_times(steps: &[Step]) -> Lines {
 }
 
 fn by_strategy(steps: &[Step], value: fn(&Counts) -> f64) -> Lines {
-    let line = |id: StrategyKey| {
+    let line = |id: StrategyId| {
         let of = |step: &Step| step.strategies[id].as_ref().map_or(NO_DATA, value);
         let points: Vec<(f64, f64)> = steps.iter().map(|step| (step.at, of(step))).collect();
         let has_data = points.iter().any(|(_, value)| value.is_finite());
-        has_data.then(|| (id.index(), Curve { name: id.row().name.to_owned(), points }))
+        has_data.then(|| (id.index(), Curve { name: id.name().to_owned(), points }))
     };
-    StrategyKey::all().filter_map(line).collect()
+    StrategyId::all().filter_map(line).collect()
 }
 
 /// An idle strategy has a rate of 0, whereas its shares and quantiles have a gap.
@@ -251,16 +251,16 @@ fn rates(steps: &[Step], count: fn(&Counts) -> f64) -> Lines {
 }
 
 fn running_totals(steps: &[Step], count: fn(&Counts) -> f64) -> Lines {
-    let line = |id: StrategyKey| {
+    let line = |id: StrategyId| {
         steps.iter().find(|step| step.strategies[id].is_some())?;
         let mut total = 0.0;
         let points = steps.iter().map(|step| {
             total += step.strategies[id].as_ref().map_or(0.0, count);
             (step.at, total)
         });
-        Some((id.index(), Curve { name: id.row().name.to_owned(), points: points.collect() }))
+        Some((id.index(), Curve { name: id.name().to_owned(), points: points.collect() }))
     };
-    StrategyKey::all().filter_map(line).collect()
+    StrategyId::all().filter_map(line).collect()
 }
 
 #[cfg(test)]

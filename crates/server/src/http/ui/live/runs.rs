@@ -12,7 +12,7 @@ use locklab_locks::wait::RetryPolicy;
 use locklab_report::summary::short;
 use locklab_shop::{
     outcome::Outcome,
-    strategy_key::{StrategyKey, StrategyMap},
+    strategy::{StrategyId, StrategyMap},
 };
 
 /// A strategy's run ends if it is idle for longer than this.
@@ -20,7 +20,7 @@ const RUN_GAP: Duration = Duration::from_millis(3_500);
 
 /// The purchases of one strategy, without a long gap or a change of its retry policy.
 pub struct Run {
-    strategy: StrategyKey,
+    strategy: StrategyId,
     /// The times of its first and last sample.
     pub began: Instant,
     pub ended: Instant,
@@ -69,8 +69,8 @@ impl Run {
     /// Its settings and its result. Backticks mark code.
     pub fn describe(&self) -> String {
         let Self { strategy, counts, .. } = self;
-        let mut text = format!("`lock={}`", strategy.row().name);
-        if strategy.row().has_lock() {
+        let mut text = format!("`lock={}`", strategy.name());
+        if strategy.definition().has_lock() {
             for policy in self.policies() {
                 text += &format!(" `retry={}`", <&str>::from(policy));
             }

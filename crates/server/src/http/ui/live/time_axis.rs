@@ -7,7 +7,7 @@ use tokio::time::Instant;
 
 use crate::http::ui::live_data::time_series::{Second, TimeSeriesStore};
 use locklab_api::scrape::{Counts, Load};
-use locklab_shop::strategy_key::StrategyMap;
+use locklab_shop::strategy::StrategyMap;
 
 /// How many idle samples stay on each side of a period with purchases.
 const MARGIN: usize = 2;

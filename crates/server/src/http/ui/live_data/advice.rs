@@ -1,8 +1,8 @@
 //! The fixes that depend on the situation. None recommends what a strategy already has.
 
-use locklab_shop::strategy::{
-    Strategy,
-    server::{Backend, Store},
+use locklab_shop::{
+    registry::Definition,
+    strategy::server::{Backend, Store},
 };
 
 pub const SATURATION: &str = "That delay is Locklab's, and not the lock's. Raise `--servers`, give \
@@ -16,11 +16,11 @@ pub const RETRY_DELAY: &str = "Purchases slept between their attempts while the 
     or use `retry=notify`.";
 
 /// The fix for leases that expire before their release.
-pub fn expiry(strategy: &Strategy) -> &'static str {
+pub fn expiry(strategy: &Definition) -> &'static str {
     let rejects_stale_writes = strategy.has_fencing_token() || strategy.locks_rows();
     match (strategy.renews_leases, rejects_stale_writes) {
         // Whether it renews its lease or issues fencing tokens is up to its code.
-        _ if strategy.key().is_custom() => "Raise the TTL, or shorten the hold.",
+        _ if strategy.is_custom => "Raise the TTL, or shorten the hold.",
         (false, false) if strategy.store == Store::Postgres => {
             "This strategy is correct only within its TTL. Raise the TTL, or use \
              `lock=postgres-row`, whose row lock cannot expire before the write."
@@ -54,7 +54,7 @@ pub fn expiry(strategy: &Strategy) -> &'static str {
 }
 
 /// The fix for a lock that most purchases find held. No retry policy changes that.
-pub fn contention(strategy: &Strategy) -> &'static str {
+pub fn contention(strategy: &Definition) -> &'static str {
     match strategy.store {
         Store::Redis => {
             "Shorten the critical section, spread the load over more products, or use \

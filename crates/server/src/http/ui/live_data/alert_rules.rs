@@ -6,7 +6,7 @@ use tokio::time::Duration;
 use super::{advice, time_series::TimeSeriesStore};
 use locklab_api::scrape::{Buckets, Counts, Load};
 use locklab_report::{counted, summary::short};
-use locklab_shop::strategy::{Expected, Strategy};
+use locklab_shop::{registry::Definition, strategy::Expected};
 
 /// The window for oversells, lost updates and TTL violations, and the window for all else.
 const LONG_WINDOW: Duration = Duration::from_secs(300);
@@ -69,7 +69,7 @@ impl Severity {
     }
 
     /// Of an oversell that is not a problem.
-    fn of_tolerated_oversell(strategy: &Strategy) -> Self {
+    fn of_tolerated_oversell(strategy: &Definition) -> Self {
         match strategy.expected {
             Expected::Oversells | Expected::OversellsOrSticks => Self::Expected,
             _ => Self::PossiblyExpected,
@@ -80,12 +80,13 @@ impl Severity {
 /// Races provoke failures on purpose, so their samples raise no real alarm.
 pub fn firing_alerts(series_store: &TimeSeriesStore) -> Vec<Alert> {
     let traffic = |window| series_store.totals_if(window, |is_race| !is_race).into_iter();
-    let long = traffic(LONG_WINDOW).flat_map(|(id, counts)| safety_alerts(id.row(), &counts));
+    let long =
+        traffic(LONG_WINDOW).flat_map(|(id, counts)| safety_alerts(id.definition(), &counts));
     let stuck = series_store.stuck();
     // A stuck lock looks like contention, but needs another fix.
-    let short = traffic(SHORT_WINDOW).filter(|(id, _)| !stuck.contains(id.row().name));
+    let short = traffic(SHORT_WINDOW).filter(|(id, _)| !stuck.contains(id.name()));
     let servers = series_store.active_servers(SHORT_WINDOW);
-    let short = short.flat_map(|(id, counts)| latency_alerts(id.row(), &counts, servers));
+    let short = short.flat_map(|(id, counts)| latency_alerts(id.definition(), &counts, servers));
     let stuck_alerts = stuck.iter().map(|name| Alert {
         alert: "LockStuck",
         what: format!("A stuck lock blocks purchases with `lock={name}`"),
@@ -94,22 +95,26 @@ pub fn firing_alerts(series_store: &TimeSeriesStore) -> Vec<Alert> {
     });
     let races = series_store.totals_if(LONG_WINDOW, |is_race| is_race).into_iter();
     let races = races.filter(|(_, counts)| counts.oversold > 0.0).map(|(id, counts)| Alert {
-        alert: if id.row().is_safe_on_many() { "Oversold" } else { "UnsafeStrategyOversold" },
+        alert: if id.definition().is_safe_on_many() {
+            "Oversold"
+        } else {
+            "UnsafeStrategyOversold"
+        },
         what: format!(
             "`lock={}` oversold {} in a race{}",
-            id.row().name,
+            id.name(),
             units(&counts),
             coincidences(mistake_facts(&counts))
         ),
         fix: "Races can fail on purpose, so this does not count as a problem. The race's page \
               says whether the oversell was expected.",
-        severity: Severity::of_tolerated_oversell(id.row()),
+        severity: Severity::of_tolerated_oversell(id.definition()),
     });
     // Saturation comes before the latency alerts, because it can cause them.
     let totals = series_store.totals(SHORT_WINDOW);
     let lock_time = totals.iter().map(|(_, it)| it.wait.sum() + it.hold.sum()).sum();
     let load = load_alerts(&series_store.load(SHORT_WINDOW), lock_time);
-    let lag = traffic(SHORT_WINDOW).filter_map(|(id, counts)| lag_alert(id.row(), &counts));
+    let lag = traffic(SHORT_WINDOW).filter_map(|(id, counts)| lag_alert(id.definition(), &counts));
     load.into_iter().chain(lag).chain(long).chain(stuck_alerts).chain(short).chain(races).collect()
 }
 
@@ -138,7 +143,7 @@ fn coincidences(facts: impl Iterator<Item = String>) -> String {
 }
 
 /// Finds oversells, lost updates, TTL violations and misused locks.
-fn safety_alerts(strategy: &Strategy, counts: &Counts) -> Vec<Alert> {
+fn safety_alerts(strategy: &Definition, counts: &Counts) -> Vec<Alert> {
     let mut alerts = Vec::new();
     let mut add = |alert, count: f64, finding: String, fix, severity| {
         if count > 0.0 {
@@ -217,7 +222,7 @@ fn is_idle_between_polls(counts: &Counts, servers: usize) -> bool {
 }
 
 /// Finds high contention, long waits and long hold times, on this many server processes.
-fn latency_alerts(strategy: &Strategy, counts: &Counts, servers: usize) -> Vec<Alert> {
+fn latency_alerts(strategy: &Definition, counts: &Counts, servers: usize) -> Vec<Alert> {
     // The bucket of the p99, if it is above a bound. Interpolation could exceed every real sample.
     let above = |buckets: &Buckets, limit: f64| {
         let p99 = buckets.bucket_of(0.99).filter(|_| buckets.count() >= SAMPLES_MIN);
@@ -266,7 +271,7 @@ fn latency_alerts(strategy: &Strategy, counts: &Counts, servers: usize) -> Vec<A
 }
 
 /// Finds saturation that lengthens the holds, which begins long before anything waits at a gate.
-fn lag_alert(strategy: &Strategy, counts: &Counts) -> Option<Alert> {
+fn lag_alert(strategy: &Definition, counts: &Counts) -> Option<Alert> {
     let fact = own_delay_fact(counts)?;
     Some(Alert {
         alert: "LocklabSaturated",

@@ -10,7 +10,7 @@ use tokio::time::{Duration, Instant};
 
 use locklab_api::scrape::{Counts, Load, Scrape};
 use locklab_report::summary::short;
-use locklab_shop::strategy_key::{StrategyKey, StrategyMap};
+use locklab_shop::strategy::{StrategyId, StrategyMap};
 
 pub const SPAN: Duration = Duration::from_secs(300);
 const EVENTS_MAX: usize = 50;
@@ -23,13 +23,13 @@ pub struct Second {
     /// The time between the two readings, which can be longer than a second.
     pub took: Duration,
     /// The counts of each strategy for which anything was counted, with the number of the server.
-    pub strategies: Vec<(u16, StrategyKey, Counts)>,
+    pub strategies: Vec<(u16, StrategyId, Counts)>,
     /// The load of all servers together.
     pub load: Load,
     /// The added latency of each backend at the later reading, in seconds. No value is 0.
     pub added_latency: BTreeMap<String, f64>,
     /// The strategies that this process raced between the two readings.
-    raced: Vec<StrategyKey>,
+    raced: Vec<StrategyId>,
 }
 
 impl Second {
@@ -139,24 +139,20 @@ impl TimeSeriesStore {
     }
 
     /// Records which strategies were raced during the latest sample.
-    pub fn mark_raced(&mut self, raced: Vec<StrategyKey>) {
+    pub fn mark_raced(&mut self, raced: Vec<StrategyId>) {
         if let Some(second) = self.seconds.back_mut() {
             second.raced = raced;
         }
     }
 
     /// The counts of each strategy, over the last `window`.
-    pub fn totals(&self, window: Duration) -> Vec<(StrategyKey, Counts)> {
+    pub fn totals(&self, window: Duration) -> Vec<(StrategyId, Counts)> {
         self.totals_if(window, |_| true)
     }
 
     /// Like [`Self::totals`], for the samples that `keep` accepts. Its argument is whether the
     /// strategy was in a race at the time.
-    pub fn totals_if(
-        &self,
-        window: Duration,
-        keep: fn(bool) -> bool,
-    ) -> Vec<(StrategyKey, Counts)> {
+    pub fn totals_if(&self, window: Duration, keep: fn(bool) -> bool) -> Vec<(StrategyId, Counts)> {
         let Some((now, _)) = self.last else { return Vec::new() };
         let mut totals = StrategyMap::<Option<Counts>>::default();
         for second in self.seconds.iter().filter(|second| now - second.at < window) {

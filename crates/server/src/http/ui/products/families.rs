@@ -1,6 +1,6 @@
 //! Recognizes generated product names, so that one load test does not fill the product list.
 
-use locklab_shop::{shop::recent_products::ListedProduct, strategy_key::StrategyKey};
+use locklab_shop::{shop::recent_products::ListedProduct, strategy::StrategyId};
 
 /// Groups products by [`prefix`], in the order of each group's first member.
 pub fn families(products: Vec<ListedProduct>) -> Vec<(String, Vec<ListedProduct>)> {
@@ -36,6 +36,6 @@ pub fn origin(name: &str) -> Option<&'static str> {
     }
     let (start, random) = name.rsplit_once('-')?;
     let is_random = random.len() == 8 && random.chars().all(|it| it.is_ascii_hexdigit());
-    let has_strategy = StrategyKey::all().any(|id| start.ends_with(&format!("-{}", id.row().name)));
+    let has_strategy = StrategyId::all().any(|id| start.ends_with(&format!("-{}", id.name())));
     (is_random && has_strategy).then_some("Race")
 }

@@ -12,12 +12,9 @@ use crate::http::{
     state::App,
     ui::{self, Page},
 };
-use locklab_locks::{duration::DURATION_PATTERN, mistake::Mistake, wait::RetryPolicy};
+use locklab_locks::{duration::DURATION_PATTERN, wait::RetryPolicy};
 use locklab_report::counted;
-use locklab_shop::{
-    strategy::{Strategy, StrategyId},
-    strategy_key::StrategyKey,
-};
+use locklab_shop::{mistake::Mistake, registry::Definition, strategy::StrategyId};
 
 /// Renders the form with the given values. `rejected` says why the last submission was rejected.
 pub fn page(app: &App, given: &[(String, String)], rejected: Option<&str>) -> Page {
@@ -25,7 +22,8 @@ pub fn page(app: &App, given: &[(String, String)], rejected: Option<&str>) -> Pa
     let lesson = lesson.unwrap_or(Lesson::NoLock);
     let races = app.races.all();
     let running = races.first().filter(|race| race.ended().is_none());
-    let has_database = suitable(lesson).any(|row| app.backends.unavailable_reason(row).is_none());
+    let has_database =
+        suitable(lesson).any(|row| app.backends.unavailable_reason(row.id).is_none());
     let main = html! {
         p.lead { (lesson.about().story) }
         @if let Some(rejected) = rejected { p.verdict.not-passed role="alert" { (rejected) } }
@@ -48,18 +46,18 @@ pub fn page(app: &App, given: &[(String, String)], rejected: Option<&str>) -> Pa
     Page::new("/", lesson.about().title, main)
 }
 
-fn suitable(lesson: Lesson) -> impl Iterator<Item = &'static Strategy> {
-    StrategyKey::rows().filter(move |row| lesson.unmet_requirement(row).is_none())
+fn suitable(lesson: Lesson) -> impl Iterator<Item = &'static Definition> {
+    Definition::all().filter(move |row| lesson.unmet_requirement(row).is_none())
 }
 
 /// Says how to get PostgreSQL, or what is wrong with the configured one.
 fn missing_postgres(app: &App) -> Markup {
-    let row = StrategyId::PostgresRow.row();
-    let reason = app.backends.unavailable_reason(row).unwrap_or_default();
+    let row = StrategyId::PostgresRow.definition();
+    let reason = app.backends.unavailable_reason(row.id).unwrap_or_default();
     html! {
         section.race.panel {
             p { strong { "This lesson needs PostgreSQL. " } (ui::flags(&reason)) "." }
-            @if !app.backends.has(row) {
+            @if !app.backends.has(row.id) {
                 p { "In the Locklab repository, this command installs and starts it:" }
                 (ui::code_block("sh", "make run EMBED=postgres"))
             }
@@ -167,8 +165,8 @@ impl Form<'_> {
         let given: Vec<&str> = locks.map(|(_, lock)| lock.as_str()).collect();
         let chosen = if given.is_empty() { lesson.about().locks } else { &given };
         let is_available =
-            |row: &&Strategy| app.shop.unavailable_reason(row.key(), &app.backends).is_none();
-        let unavailable: Vec<&Strategy> =
+            |row: &&Definition| app.shop.unavailable_reason(row.id, &app.backends).is_none();
+        let unavailable: Vec<&Definition> =
             suitable(*lesson).filter(|row| !is_available(row)).collect();
         html! {
             fieldset.choices data-most=(LOCKS_MAX) {

@@ -18,7 +18,7 @@ impl Start {
     pub fn of(app: &App) -> Self {
         Self {
             needs_form: app.admin_token.is_some() || app.races.reason_against().is_some(),
-            has_postgres: app.backends.unavailable_reason(StrategyId::PostgresRow.row()).is_none(),
+            has_postgres: app.backends.unavailable_reason(StrategyId::PostgresRow).is_none(),
         }
     }
 

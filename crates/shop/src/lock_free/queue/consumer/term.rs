@@ -53,7 +53,7 @@ pub(super) async fn consume(
     let Some(token) = lease.fencing_token() else { return Ok(()) };
     let generation = stock.generation(product).await?;
     if let Some(generation) = &generation
-        && !stock.register_token_under(StrategyId::Queue.into(), product, generation, token).await?
+        && !stock.register_fencing_token(StrategyId::Queue, product, generation, token).await?
     {
         return Err(refused("the data store has seen a newer consumer"));
     }

@@ -11,12 +11,12 @@
 --   bar            the highest token of any issuer
 --   bar:known      the highest token whose issuer is known
 --
--- Earlier versions know only `bar`, and compare every token with it. A token that they have put
--- there differs from `bar:known`, and applies to all issuers. In turn, a sale under another lock
--- appends `.5` to `bar`, so that they reject its stale holder and still accept the next one.
+-- An empty `issuer` means that the caller has not named its lock, and is compared with `bar`. Such
+-- a token, also one stored in format 1, differs from `bar:known`, and applies to all issuers. In
+-- turn, a sale under another lock appends `.5` to `bar`, which rejects its stale holder and still
+-- accepts the next one.
 --
--- An empty `issuer` means that the caller has not named its lock, and gets the rules of earlier
--- versions. Lua compares tokens as floats, which are exact up to 2^52.
+-- Lua compares tokens as floats, which are exact up to 2^52.
 
 -- luacheck: ignore 211/read_ledger 211/is_fenced 211/fence_fields
 

@@ -2,10 +2,11 @@ use std::collections::BTreeMap;
 
 use super::*;
 use locklab_api::scrape::Scrape;
-use locklab_locks::mistake::Mistake;
 use locklab_shop::{
     metrics::{definitions as def, exporter::Exporter},
-    strategy::{StrategyId, table::STRATEGIES},
+    mistake::Mistake,
+    registry::Definition,
+    strategy::StrategyId,
 };
 
 /// The histogram that these samples give with the buckets of the lock wait and the TTL ratio.
@@ -68,7 +69,7 @@ fn thresholds_match_the_prometheus_rules() {
 fn numbers_agree_with_their_nouns() {
     let alerts_for = |number| {
         let counts = Counts { oversold: number, violations: number, ..Counts::default() };
-        safety_alerts(StrategyId::Safe.row(), &counts)
+        safety_alerts(StrategyId::Safe.definition(), &counts)
             .into_iter()
             .map(|it| it.what)
             .collect::<Vec<_>>()
@@ -85,7 +86,7 @@ fn numbers_agree_with_their_nouns() {
 fn only_a_violated_guarantee_is_critical() {
     let counts = Counts { oversold: 2.0, lost_updates: 1.0, ..Counts::default() };
     let alerts_for = |id: StrategyId| {
-        let alerts = safety_alerts(id.row(), &counts).into_iter();
+        let alerts = safety_alerts(id.definition(), &counts).into_iter();
         alerts.map(|alarm| (alarm.alert, alarm.severity)).collect::<Vec<_>>()
     };
     let broken = ["Oversold", "LostUpdates"].map(|alert| (alert, Severity::Critical));
@@ -99,7 +100,7 @@ fn only_a_violated_guarantee_is_critical() {
 #[test]
 fn no_alert_recommends_what_the_strategy_already_has() {
     let mut recommendations = 0;
-    for (strategy, oversold) in STRATEGIES.iter().flat_map(|it| [(it, 1.0), (it, 99.0)]) {
+    for (strategy, oversold) in Definition::standard().flat_map(|it| [(it, 1.0), (it, 99.0)]) {
         let mut counts = histograms(&[3.4; 20]);
         (counts.oversold, counts.lost_updates, counts.violations) = (oversold, oversold, 20.0);
         let waits = strategy.has_lock() || strategy.locks_rows() || strategy.name == "queue";
@@ -110,8 +111,8 @@ fn no_alert_recommends_what_the_strategy_already_has() {
             let at = format!("{alert} under {}: {fix}", strategy.name);
             // The pages do not know the retry policy.
             assert!(!fix.contains("retry=") && !fix.contains("start to expire"), "{at}");
-            let recommends = |it: &&Strategy| fix.contains(&format!("`lock={}`", it.name));
-            for other in STRATEGIES.iter().filter(recommends) {
+            let recommends = |it: &&Definition| fix.contains(&format!("`lock={}`", it.name));
+            for other in Definition::standard().filter(recommends) {
                 recommendations += 1;
                 assert_ne!(other.name, strategy.name, "{at}");
                 assert!(!(other.renews_leases && strategy.renews_leases), "{at}");
@@ -119,13 +120,13 @@ fn no_alert_recommends_what_the_strategy_already_has() {
             }
         }
     }
-    assert!(recommendations > STRATEGIES.len());
+    assert!(recommendations > Definition::standard().count());
 }
 
 #[test]
 fn a_p99_is_given_by_its_bucket() {
     let alerts = |sample| {
-        let alerts = latency_alerts(StrategyId::Fenced.row(), &histograms(&[sample; 20]), 1);
+        let alerts = latency_alerts(StrategyId::Fenced.definition(), &histograms(&[sample; 20]), 1);
         Vec::from_iter(alerts.into_iter().map(|it| format!("{}. {}", it.what, it.fix)))
     };
     assert!(alerts(0.75).is_empty());
@@ -143,7 +144,8 @@ fn an_oversell_is_critical_whatever_happened_beside_it() {
     for (oversold, units) in [(1.0, "1 unit"), (5.0, "5 units")] {
         let mut counts = Counts { oversold, violations: 2.0, ..histograms(&[12.0; 2]) };
         counts.mistakes.insert(Mistake::FailOpen, 1.0);
-        let Alert { what, severity, .. } = safety_alerts(StrategyId::Safe.row(), &counts).remove(0);
+        let Alert { what, severity, .. } =
+            safety_alerts(StrategyId::Safe.definition(), &counts).remove(0);
         let facts = format!(
             "`lock=safe` oversold {units}. In the same period, 2 leases expired, and 1 purchase \
              ran with `mistake=fail-open`"
@@ -171,13 +173,13 @@ fn frequent_ttl_violations_of_a_safe_strategy_are_critical() {
         (StrategyId::Naive, 50.0, 50, Severity::Warning),
     ] {
         let counts = Counts { violations, ..holds(count, 0.1, 0.0) };
-        assert_eq!(safety_alerts(id.row(), &counts)[0].severity, severity, "{violations}");
+        assert_eq!(safety_alerts(id.definition(), &counts)[0].severity, severity, "{violations}");
     }
 }
 
 #[test]
 fn lag_is_blamed_only_if_it_lengthens_many_holds() {
-    let safe = StrategyId::Safe.row();
+    let safe = StrategyId::Safe.definition();
     let alerts = |counts: Counts| {
         let counts = Counts { contended: 100.0, violations: 1.0, ..counts };
         let alerts = lag_alert(safe, &counts).into_iter().chain(safety_alerts(safe, &counts));
@@ -203,7 +205,8 @@ fn lag_is_blamed_only_if_it_lengthens_many_holds() {
 fn a_long_wait_is_blamed_on_the_lock_only_with_contention() {
     for (contended, is_blamed) in [(0.0, false), (5.0, true)] {
         let counts = Counts { contended, uncontended: 15.0, ..histograms(&[3.0; 20]) };
-        let Alert { alert, fix, .. } = latency_alerts(StrategyId::Safe.row(), &counts, 1).remove(0);
+        let Alert { alert, fix, .. } =
+            latency_alerts(StrategyId::Safe.definition(), &counts, 1).remove(0);
         assert_eq!((alert, fix.contains("critical section")), ("LockWaitHigh", is_blamed));
     }
 }
@@ -231,7 +234,7 @@ fn a_long_wait_for_a_free_lock_is_blamed_on_the_retry_delay() {
         }
         let counts = Scrape::of(&exporter.render_overview()).strategies[StrategyId::Safe].clone();
         let counts = Counts { contended: 20.0, retries: 60.0, ..counts };
-        let fix = latency_alerts(StrategyId::Safe.row(), &counts, servers)[0].fix;
+        let fix = latency_alerts(StrategyId::Safe.definition(), &counts, servers)[0].fix;
         assert_eq!(fix == advice::RETRY_DELAY, is_blamed, "{policy} {handoff} {servers}");
     }
 }
@@ -269,7 +272,7 @@ fn saturation_needs_many_long_waits_on_all_servers_together() {
 
 #[test]
 fn the_expiry_advice_for_zookeeper_names_the_session_timeout() {
-    let names_it = |id: StrategyId| advice::expiry(id.row()).contains("session-timeout");
+    let names_it = |id: StrategyId| advice::expiry(id.definition()).contains("session-timeout");
     assert!(names_it(StrategyId::Zookeeper));
     assert!(!names_it(StrategyId::Etcd));
 }

@@ -13,7 +13,7 @@ use crate::{
     registry::definition::Definition,
     strategy::{
         StrategyId,
-        details::{RELEASE, SELECT, UPDATE},
+        commands::{RELEASE, SELECT, UPDATE},
         server::Store,
     },
 };

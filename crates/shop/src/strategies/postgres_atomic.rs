@@ -13,3 +13,36 @@
 //! - Commands sent: UPDATE and INSERT in one statement; when nothing was sold, a SELECT that says
 //!   why. For a cart, or with an idempotency key: BEGIN, that statement for each product, SELECT
 //!   and INSERT of the stored result, COMMIT or ROLLBACK.
+
+use std::sync::Arc;
+
+use super::common::{CONDITIONAL, FAILOVER_LOSES_SALES, ONE_STATEMENT};
+use crate::{
+    lock_free::atomic::Atomic,
+    registry::definition::{Constructor, Definition},
+    strategy::{
+        Exclusion,
+        server::{Backend, Store},
+    },
+};
+
+pub(super) fn definition() -> Definition {
+    Definition::new(
+        "postgres-atomic",
+        Exclusion::Atomic,
+        Constructor::LockFree(|_| Ok(Arc::new(Atomic))),
+    )
+    .store(Store::Postgres)
+    .granted_by(Backend::Postgres)
+    .title("Atomic PostgreSQL update")
+    .mechanism("Atomic update in PostgreSQL")
+    .summary(
+        "A single conditional UPDATE checks and decrements the stock. A CHECK constraint \
+             also keeps the stock from going negative.",
+    )
+    .code(ONE_STATEMENT)
+    .fails(FAILOVER_LOSES_SALES)
+    .colour("#8137e7")
+    .commands(CONDITIONAL)
+    .round_trips(1, 1)
+}

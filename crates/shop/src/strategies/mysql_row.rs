@@ -19,3 +19,32 @@
 //! - Commands sent: START TRANSACTION and SELECT … FOR UPDATE in one message; DO, UPDATE, INSERT
 //!   and SELECT in one message; COMMIT, or ROLLBACK. With an idempotency key also SELECT and INSERT
 //!   of its stored result.
+
+use std::sync::Arc;
+
+use super::common::{configured, row_lock};
+use crate::{
+    lock_free::rows::Rows,
+    registry::definition::Definition,
+    stock::sql::ReadMode,
+    strategy::{
+        commands::{BEGIN, COMMIT, LOCK_ROW, UPDATE},
+        server::{Backend, Store},
+    },
+};
+
+pub(super) fn definition() -> Definition {
+    row_lock("mysql-row", |backends| {
+        Ok(Arc::new(Rows::new(
+            Arc::clone(&configured(&backends.mysql)?.stock),
+            ReadMode::ForUpdate,
+        )))
+    })
+    .store(Store::MySql)
+    .granted_by(Backend::MySql)
+    .title("MySQL row lock")
+    .mechanism("Row lock in MySQL")
+    .colour("#d400cd")
+    .commands(&[BEGIN, LOCK_ROW, UPDATE, COMMIT])
+    .round_trips(3, 3)
+}

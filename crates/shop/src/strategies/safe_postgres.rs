@@ -17,7 +17,7 @@ use crate::{
     registry::definition::Definition,
     strategy::{
         StrategyId,
-        details::{RELEASE, SELECT, UPDATE},
+        commands::{RELEASE, SELECT, UPDATE},
         server::Store,
     },
 };

@@ -22,3 +22,36 @@
 //!   nothing was sold, a SELECT that says why. For a cart, or with an idempotency key: DO, UPDATE,
 //!   INSERT and SELECT in one message for each product, SELECT and INSERT of the stored result,
 //!   COMMIT or ROLLBACK.
+
+use std::sync::Arc;
+
+use super::common::{CONDITIONAL, FAILOVER_LOSES_SALES, ONE_STATEMENT};
+use crate::{
+    lock_free::atomic::Atomic,
+    registry::definition::{Constructor, Definition},
+    strategy::{
+        Exclusion,
+        server::{Backend, Store},
+    },
+};
+
+pub(super) fn definition() -> Definition {
+    Definition::new(
+        "mysql-atomic",
+        Exclusion::Atomic,
+        Constructor::LockFree(|_| Ok(Arc::new(Atomic))),
+    )
+    .store(Store::MySql)
+    .granted_by(Backend::MySql)
+    .title("Atomic MySQL update")
+    .mechanism("Atomic update in MySQL")
+    .summary(
+        "A conditional UPDATE checks and decrements the stock. The same transaction \
+             inserts the order. A CHECK constraint also keeps the stock from going negative.",
+    )
+    .code(ONE_STATEMENT)
+    .fails(FAILOVER_LOSES_SALES)
+    .colour("#c8106a")
+    .commands(CONDITIONAL)
+    .round_trips(1, 1)
+}

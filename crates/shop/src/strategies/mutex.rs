@@ -1,0 +1,29 @@
+//! `mutex`: a mutex in the memory of one process.
+//!
+//! `locklab_locks::lock::mutex` has the algorithm and its guarantees.
+
+use std::sync::Arc;
+
+use crate::{
+    registry::definition::{Constructor, Definition},
+    strategy::{
+        Exclusion, Expected,
+        commands::{READ, WRITE},
+    },
+};
+use locklab_locks::lock::mutex::ProcessMutex;
+
+pub(super) fn definition() -> Definition {
+    Definition::new(
+        "mutex",
+        Exclusion::Lease,
+        Constructor::Lock(|_| Ok(Arc::new(ProcessMutex::default()))),
+    )
+    .expected(Expected::ExactOnOneServer)
+    .title("In-process mutex")
+    .summary("Each process has one in-memory mutex per product.")
+    .fails("Processes do not share the mutex, so two processes can sell the same unit.")
+    .colour("#a36120")
+    .commands(&[READ, WRITE])
+    .round_trips(3, 2)
+}

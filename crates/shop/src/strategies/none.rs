@@ -1,0 +1,29 @@
+//! `none`: the baseline without a lock.
+//!
+//! `locklab_locks::lock::none` has the algorithm and its guarantees.
+
+use std::sync::Arc;
+
+use crate::{
+    registry::definition::{Constructor, Definition},
+    strategy::{
+        Exclusion, Expected,
+        commands::{READ, WRITE},
+    },
+};
+use locklab_locks::lock::none::NoLock;
+
+pub(super) fn definition() -> Definition {
+    Definition::new("none", Exclusion::None, Constructor::Lock(|_| Ok(Arc::new(NoLock))))
+        .expected(Expected::Oversells)
+        .title("No lock")
+        .summary(
+            "The request takes no lock. It reads the stock with GET, does its work, and \
+             writes the stock with SET.",
+        )
+        .fails("Concurrent requests overwrite each other's sales.")
+        .colour("#e23532")
+        .commands(&[READ, WRITE])
+        // Generation, read, write.
+        .round_trips(3, 2)
+}
