@@ -109,7 +109,7 @@ pub fn judge(part: &mut Part, lock: StrategyId, load: &Load, samples: &[&Sample]
             part.unknown(claim, no_contention.unwrap_or_default());
         }
         _ if is_untested && is_clean && lock.definition().is_custom => {
-            part.unknown(claim, observed)
+            part.unknown(claim, observed);
         }
         Guarantee::ExactWithinTtl if !is_clean && is_explained_by_expiry => {
             part.check(claim, format!("{observed}. {EXPIRED}"), false);
