@@ -79,7 +79,6 @@ pub use self::sql_connection::DatabaseArgs;
 #[doc(hidden)]
 pub use self::sql_connection::waits_on_connection;
 #[doc(hidden)]
-pub use self::suggestion::suggest;
 pub use self::tls::TlsArgs;
 
 /// The exit code for invalid usage or configuration: `EX_USAGE` of sysexits.h.

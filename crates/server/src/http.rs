@@ -39,6 +39,7 @@ use locklab_api::{
     response::{self, problem::Problem},
     service::{self, CLIENT_GONE, Frontend, Next, route_template},
 };
+use locklab_parsers::suggestion::suggest;
 use locklab_shop::audit::Overlaps;
 
 /// The routes beside those of [`locklab_api::routes`].
@@ -189,7 +190,7 @@ async fn not_found(request: Request) -> Response {
 fn closest_route(path: &str) -> Option<String> {
     let names: Vec<&str> = ROUTES.iter().filter_map(|route| route.split('/').nth(1)).collect();
     let mut segments = path.split('/').filter(|segment| !segment.is_empty());
-    let name = segments.find_map(|segment| locklab_cli::suggest(segment, &names))?;
+    let name = segments.find_map(|segment| suggest(segment, &names))?;
     let corrected = segments.fold(format!("/{name}"), |start, segment| start + "/" + segment);
     if route_template(&ROUTES, &corrected).is_some() {
         return Some(corrected);

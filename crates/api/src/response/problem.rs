@@ -14,6 +14,7 @@ use utoipa::{
 
 use crate::response::json;
 use locklab_locks::error::BackendError;
+use locklab_parsers::suggestion::suggest;
 use locklab_shop::{
     order::receipt::{Failure, Receipt},
     outcome::Outcome,
@@ -40,7 +41,7 @@ impl Valid {
     pub fn suggestion(&self, given: &str) -> String {
         let Self::OneOf(valid) = self else { return String::new() };
         let valid: Vec<&str> = valid.iter().map(String::as_str).collect();
-        did_you_mean(locklab_cli::suggest(given, &valid))
+        did_you_mean(suggest(given, &valid))
     }
 }
 
