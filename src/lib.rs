@@ -5,6 +5,7 @@
 //! from recorded evidence. `docs/architecture.md` has the map of the packages, the path of a
 //! request, and the invariants.
 
+mod checkers;
 pub mod program;
 
 pub use locklab_server::{http, lab};

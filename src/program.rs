@@ -1,7 +1,5 @@
 //! Parses the command line, builds the Tokio runtime, and dispatches the subcommand.
 
-mod invocation;
-
 use std::{
     env,
     io::{self, IsTerminal, Write},
@@ -9,7 +7,7 @@ use std::{
     thread,
 };
 
-use clap::CommandFactory;
+use clap::Subcommand;
 use parking_lot::Mutex;
 use tokio::{
     runtime::{Builder, Runtime},
@@ -18,18 +16,42 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 use tracing::Level;
 
-use self::invocation::Invocation;
-use locklab_cli::{Cli, Config, EXIT_FAILURE, EXIT_USAGE, LogFormat, PitfallsArgs};
+use crate::checkers::{
+    check::{self, CheckCommand},
+    check_app::{self, CheckAppCommand},
+};
+use locklab_cli::{CommandLine, Config, EXIT_FAILURE, EXIT_USAGE, LabCommand, LogFormat};
+use locklab_experiments::ScenarioError;
 use locklab_lab::{http_client, latency};
 use locklab_locks::wait::precise_timer;
-use locklab_scenarios::{ScenarioError, check, check_app, run_anomalies, run_pitfalls};
-use locklab_server::{
-    manual_page, run_server, scenario, server::ServerError, signals::Signals, telemetry,
-};
+use locklab_server::{manual_page, run_server, server::ServerError, signals::Signals, telemetry};
 use locklab_shop::measure::revision;
 
 /// The shutdown timeout for blocking threads, such as DNS lookups and terminal prompts.
 const RUNTIME_SHUTDOWN_TIMEOUT: Duration = Duration::from_millis(500);
+
+/// Every command of the program.
+#[derive(Subcommand)]
+#[allow(clippy::large_enum_variant, reason = "a process has one")]
+enum Command {
+    #[command(flatten)]
+    Lab(LabCommand),
+    #[command(display_order = 1)]
+    #[command(mut_arg("quiet", |it| it.help("Print only the results that affect the exit code")))]
+    Check(CheckCommand),
+    #[command(display_order = 1)]
+    #[command(mut_arg("quiet", |it| it.help("Print only the verdict")))]
+    CheckApp(CheckAppCommand),
+}
+
+impl Command {
+    fn as_lab(&mut self) -> Option<&mut LabCommand> {
+        match self {
+            Self::Lab(command) => Some(command),
+            Self::Check(_) | Self::CheckApp(_) => None,
+        }
+    }
+}
 
 /// Parses the command line, runs the command, and returns the exit code.
 ///
@@ -46,7 +68,7 @@ pub fn run() -> ExitCode {
         writeln!(io::stderr(), "locklab: {error}").ok();
         return EXIT_USAGE.into();
     }
-    let (cli, matches) = match Cli::read_with(&extra_commands()) {
+    let CommandLine { config, command } = match CommandLine::read(Command::as_lab) {
         Ok(parsed) => parsed,
         Err(clap_error) => {
             clap_error.print().ok();
@@ -54,17 +76,17 @@ pub fn run() -> ExitCode {
         }
     };
 
-    let invocation = Invocation::new(cli.command.as_ref(), &matches);
-    let isolated = match invocation {
-        Invocation::Check(args) => check::isolate(args),
-        Invocation::CheckApp(args) => check_app::isolate(args),
-        _ => Ok(()),
+    let command = command.unwrap_or(Command::Lab(LabCommand::Serve));
+    let isolated = match &command {
+        Command::Lab(_) => Ok(()),
+        Command::Check(args) => check::isolate(args),
+        Command::CheckApp(args) => check_app::isolate(args),
     };
     if let Err(code) = isolated {
         return code.into();
     }
     let runtime =
-        reexec.and_then(|()| check_thread_limit()).and_then(|()| runtime(&invocation, &cli.config));
+        reexec.and_then(|()| check_thread_limit()).and_then(|()| runtime(&command, &config));
     let runtime = match runtime {
         Ok(runtime) => runtime,
         Err(error) => {
@@ -73,7 +95,7 @@ pub fn run() -> ExitCode {
             return EXIT_FAILURE.into();
         }
     };
-    let code = runtime.block_on(run_command(invocation, &cli.config));
+    let code = runtime.block_on(run_command(&command, &config));
     runtime.shutdown_timeout(RUNTIME_SHUTDOWN_TIMEOUT);
     code
 }
@@ -81,17 +103,7 @@ pub fn run() -> ExitCode {
 /// The definition of the command line, with every subcommand.
 #[must_use]
 pub fn command_line() -> clap::Command {
-    Cli::command_line_with(&extra_commands())
-}
-
-/// The command line that [`run`] parses, in which `--lock` also takes added strategies.
-fn full_command_line() -> clap::Command {
-    locklab_cli::with_added_strategies(command_line())
-}
-
-/// The subcommands that the public [`locklab_cli::Command`] has no variant for.
-fn extra_commands() -> [clap::Command; 3] {
-    [check::command(), check_app::command(), PitfallsArgs::command()]
+    CommandLine::<Command>::command_line()
 }
 
 /// The minimum number of threads: runtime workers, and blocking threads for file I/O.
@@ -123,57 +135,48 @@ const REPORT_TIMEOUT: Duration = Duration::from_secs(5);
 const APP_REPORT_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Builds the Tokio runtime for the command.
-fn runtime(invocation: &Invocation<'_>, config: &Config) -> io::Result<Runtime> {
-    use Invocation::{Check, CheckApp, Member, Serve};
+fn runtime(command: &Command, config: &Config) -> io::Result<Runtime> {
     let workers = usize::from(config.workers);
-    match invocation {
+    match command {
+        // Buyers of a scenario race each other on all cores.
+        Command::Lab(LabCommand::Scenario(_)) => Runtime::new(),
         // A single thread lets all ready purchases queue their commands, which are then pipelined
         // in one write. With several threads, each command is its own write, which also costs the
         // backend. Slow work runs on the blocking pool.
-        Serve | Member(_) | Check(_) | CheckApp(_) if workers == 1 => {
-            Builder::new_current_thread().enable_all().build()
-        }
-        Serve | Member(_) | Check(_) | CheckApp(_) => {
-            Builder::new_multi_thread().worker_threads(workers).enable_all().build()
-        }
-        // Buyers of a scenario race each other on all cores.
-        _ => Runtime::new(),
+        _ if workers == 1 => Builder::new_current_thread().enable_all().build(),
+        _ => Builder::new_multi_thread().worker_threads(workers).enable_all().build(),
     }
 }
 
-async fn run_command(invocation: Invocation<'_>, config: &Config) -> ExitCode {
+async fn run_command(command: &Command, config: &Config) -> ExitCode {
     precise_timer::start();
-    let result = match invocation {
-        Invocation::Serve => match latency::check(config) {
+    let result = match command {
+        Command::Lab(LabCommand::Serve) => match latency::check(config) {
             Ok(()) => server_exit(run_server(config, None).await),
             Err(message) => Err((message, EXIT_USAGE)),
         },
-        Invocation::Member(args) => server_exit(run_server(config, Some(args)).await),
-        Invocation::Check(args) => {
+        Command::Lab(LabCommand::Member(args)) => server_exit(run_server(config, Some(args)).await),
+        Command::Check(args) => {
             run_scenario(config, REPORT_TIMEOUT, async |config| check::run(config, args).await)
                 .await
         }
-        Invocation::CheckApp(args) => {
+        Command::CheckApp(args) => {
             let run = async |config: &Config| check_app::run(config, args).await;
             run_scenario(config, APP_REPORT_TIMEOUT, run).await
         }
-        Invocation::Anomaly(args) => {
-            let run = async |config: &Config| run_anomalies(config, args).await;
+        Command::Lab(LabCommand::Scenario(requested)) => {
+            let run = async |config: &Config| locklab_experiments::run(config, requested).await;
             run_scenario(config, REPORT_TIMEOUT, run).await
         }
-        Invocation::Pitfalls(args) => {
-            let run = async |config: &Config| run_pitfalls(config, args).await;
-            run_scenario(config, REPORT_TIMEOUT, run).await
+        Command::Lab(LabCommand::Completions(args)) => {
+            command_exit(print(&args.script(&command_line())))
         }
-        Invocation::Scenario(requested) => {
-            let run = async |config: &Config| scenario::run(config, requested).await;
-            run_scenario(config, REPORT_TIMEOUT, run).await
+        Command::Lab(LabCommand::Man(args)) => {
+            command_exit(args.write(&command_line()).and_then(|page| print(&page)))
         }
-        Invocation::Completions(args) => command_exit(print(&args.script(&full_command_line()))),
-        Invocation::Man(args) => {
-            command_exit(args.write(&full_command_line()).and_then(|page| print(&page)))
+        Command::Lab(LabCommand::Healthcheck) => {
+            command_exit(http_client::check(config.listen).await)
         }
-        Invocation::Healthcheck => command_exit(http_client::check(config.listen).await),
     };
 
     let code = result.unwrap_or_else(|(message, code)| {

@@ -33,10 +33,9 @@ const USED: [(&str, &[&str]); 22] = [
     ("healthcheck", &["listen"]),
     ("completions", &[]),
     ("man", &["dir"]),
-    ("advise", &[REPORT, LAB, REDLOCK, QUORUM, SQL, "history queue-max backend between buyers \
-        change concurrency conflict database details double-sale failover have holders local-work \
-        processes protect runs-twice seed survive-failover target ttl work work-when worst \
-        writes-to waiter-limit"]),
+    ("advise", &[REPORT, LAB, REDLOCK, QUORUM, SQL, "history queue-max backend between \
+        concurrency conflict database details holders processes protect runs-twice seed \
+        survive-failover ttl work worst writes-to waiter-limit"]),
     ("oversell", &[REPORT, LAB, "history all concurrency delay expect lock mistake output \
         processes retry runs seed skip-row-lock stock ttl work"]),
     ("pause", &[REPORT, LAB, "history lock runs seed ttl"]),
@@ -44,10 +43,10 @@ const USED: [(&str, &[&str]); 22] = [
     ("deadlock", &[REPORT, LAB, "history lock mitigate processes runs seed ttl"]),
     ("pitfalls", &[REPORT, LAB, "history lock part runs seed ttl"]),
     ("charge", &[REPORT, LAB, SQL, "history concurrency seed stock"]),
-    ("retry", &[REPORT, LAB, "history base cap concurrency delay lock max-retries processes retry \
+    ("retry", &[REPORT, LAB, "history base cap concurrency lock max-retries processes retry \
         runs seed stock ttl wait work"]),
     ("compare", &[REPORT, LAB, REDLOCK, QUORUM, SQL, "history queue-max base cap column \
-        count-column concurrency decimal-mark delay duration holds lock max-retries processes products rate \
+        count-column concurrency decimal-mark duration holds lock max-retries processes products rate \
         retry runs seed ttl unit wait waiter-limit work"]),
     ("choose-ttl", &[REPORT, LAB, "column count-column concurrency decimal-mark holds lock purchases risk \
         samples seed unit work-p50 work-p99"]),

@@ -42,16 +42,17 @@ fn help_lists_the_main_commands_first_and_no_plumbing() {
 fn each_name_of_a_flag_sets_it() {
     for (arguments, conditions) in [
         (["--concurrency=2", "--work=7ms"], "2 buyers compete for 1 unit. The work takes 7ms"),
-        (["--buyers=3", "--delay=7"], "3 buyers compete for 1 unit. The work takes 7µs"),
+        (["--concurrency=3", "--delay=7"], "3 buyers compete for 1 unit. The work takes 7µs"),
     ] {
         let output = run(&[&["oversell", "--lock=atomic", "--json"], &arguments[..]].concat());
         assert!(text(&output.stdout).contains(conditions), "{output:?}");
     }
-    assert!(usage_error(&["retry", "--work=1ms", "--delay=1ms"]).contains("cannot be used with"));
-    for name in subcommands().iter().filter(|name| *name != "advise") {
-        let help = text(&run(&[name, "--help"]).stdout);
-        let is_former = |flag: &String| ["buyers", "delay", "for"].contains(&flag.as_str());
-        assert!(!flags(&help).iter().any(is_former) && !help.contains("128+N"), "{help}");
+    assert!(
+        usage_error(&["oversell", "--work=1ms", "--delay=1ms"]).contains("cannot be used with")
+    );
+    for name in subcommands() {
+        let help = text(&run(&[&name, "--help"]).stdout);
+        assert!(!flags(&help).contains(&"delay".to_owned()) && !help.contains("128+N"), "{help}");
     }
 }
 

@@ -5,8 +5,7 @@ mod sequencer;
 
 use std::{collections::BTreeSet, fs};
 
-use clap::CommandFactory;
-use locklab_cli::{Cli, PitfallsArgs};
+use locklab_cli::Cli;
 use serde_json::Value;
 
 use self::{
@@ -221,7 +220,7 @@ fn every_script_scenario_and_race_has_a_control() {
     let files = fs::read_dir(format!("{ROOT}/load-tests")).unwrap();
     let files = files.map(|it| it.unwrap().file_name().into_string().unwrap());
     let scripts = files.filter(|it| it.ends_with(".js")).map(|it| (Script, it));
-    let commands = Cli::command_line_with(&[PitfallsArgs::command()]);
+    let commands = Cli::command_line();
     let has_lock = |it: &&clap::Command| it.get_arguments().any(|it| it.get_long() == Some("lock"));
     let scenarios = commands.get_subcommands().filter(has_lock);
     let scenarios = scenarios.map(|it| (Scenario, it.get_name().to_owned()));

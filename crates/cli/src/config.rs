@@ -8,9 +8,6 @@ use tokio::time::Duration;
 use tokio_util::sync::CancellationToken;
 
 use super::{
-    advise::AdviseOptions,
-    choose_ttl::HoldsFormat,
-    compare::CompareOptions,
     embed::Embed,
     inherited::Inherited,
     latency::LatencyFlag,
@@ -27,10 +24,7 @@ use locklab_locks::{
     clients::{redis::Prefix, tls::TlsFiles},
     name::Name,
 };
-use locklab_shop::{
-    number,
-    strategy::{StrategyId, server::Backend},
-};
+use locklab_shop::{number, strategy::server::Backend};
 
 /// The heading, in the help, of flags about the servers that Locklab uses.
 pub(super) const SERVERS: &str = "Backends";
@@ -42,7 +36,6 @@ pub(super) const LOGS: &str = "Logs and traces";
 /// The configuration, from flags and environment variables.
 #[derive(Debug, Clone, Args)]
 #[command(next_help_heading = SERVERS)]
-#[non_exhaustive]
 pub struct Config {
     /// IP address and port to listen on. Port 0 picks a free port
     #[arg(long, env = "LOCKLAB_LISTEN", default_value = "127.0.0.1:8080", help_heading = HTTP_SERVER_HEADING,
@@ -65,7 +58,6 @@ pub struct Config {
     /// redis://[user:password@]host:port[/db]. Use rediss:// for TLS. For Sentinel, Cluster and
     /// Unix sockets, see docs/servers.md. Without this flag, Locklab starts an embedded Redis
     #[arg(long, env = "REDIS_URL", hide_env_values = true)]
-    #[doc(hidden)]
     #[allow(rustdoc::broken_intra_doc_links, reason = "this is the text of --help")]
     pub redis_url: Option<Secret>,
 
@@ -101,23 +93,6 @@ pub struct Config {
     #[arg(skip)]
     pub stop: CancellationToken,
 
-    /// How the file of `--holds` is read.
-    #[arg(skip)]
-    pub holds_format: HoldsFormat,
-
-    /// The strategies that `--lock` names. The flags of a scenario hold only their stand-ins.
-    #[arg(skip)]
-    pub(crate) named_strategies: Vec<StrategyId>,
-
-    /// The flags of `advise` that `AdviseArgs` lacks.
-    #[arg(skip)]
-    pub advise: AdviseOptions,
-
-    /// The flags of `compare` that `CompareArgs` lacks. Internal to Locklab.
-    #[arg(skip)]
-    #[doc(hidden)]
-    pub compare: CompareOptions,
-
     /// Whether the nodes of Redlock were never used before; see `RedlockOptions::are_new`.
     #[arg(skip)]
     pub redlock_new: bool,
@@ -125,14 +100,12 @@ pub struct Config {
     /// URLs of the etcd members, separated by commas. The format is
     /// http://[user:password@]host:port
     #[arg(long, env = "ETCD_ENDPOINTS", hide_env_values = true, value_delimiter = ',')]
-    #[doc(hidden)]
     #[allow(rustdoc::broken_intra_doc_links, reason = "this is the text of --help")]
     pub etcd_endpoints: Vec<Secret>,
 
     /// File that contains the etcd credentials, as user:password. Locklab rereads this file
     /// whenever it logs in to etcd. Use this file to keep credentials out of --etcd-endpoints
     #[arg(long, env = "LOCKLAB_ETCD_USER_FILE", hide_short_help = true)]
-    #[doc(hidden)]
     pub etcd_user_file: Option<String>,
 
     /// Connection and response timeout for etcd. The timeout must be long enough
@@ -145,7 +118,6 @@ pub struct Config {
     /// [user:password@]host:port,host:port[/root]. If you append a path such as /root, Locklab
     /// creates all its locks under that path
     #[arg(long, env = "ZOOKEEPER_HOSTS", hide_env_values = true)]
-    #[doc(hidden)]
     #[allow(rustdoc::broken_intra_doc_links, reason = "this is the text of --help")]
     pub zookeeper_hosts: Option<Secret>,
 
@@ -198,18 +170,13 @@ pub struct Config {
         hide_default_value = true,
         allow_hyphen_values = true
     )]
-    #[doc(hidden)]
     pub latency: LatencyFlag,
-
-    /// Whether another Locklab process has started this one.
-    #[arg(skip)]
-    pub(crate) is_child: bool,
 
     /// Whether a scenario has replaced the user's servers with its own.
     #[arg(skip)]
     has_scenario_servers: bool,
 
-    /// What the process that has started this one says about its servers.
+    /// What this process knows from a Locklab process that has started it.
     #[arg(skip)]
     pub(crate) inherited: Inherited,
 
@@ -320,12 +287,16 @@ enum Switch {
 }
 
 impl Config {
-    /// Whether `--waiter-limit` is on. `compare --rate` predicts an application, whose pool has no
-    /// such limit. Internal to Locklab.
-    #[doc(hidden)]
+    /// Whether `--waiter-limit` is on.
     #[must_use]
     pub fn has_waiter_limit(&self) -> bool {
-        self.waiter_limit.map_or(self.compare.rates.is_empty(), |it| it == Switch::On)
+        self.waiter_limit != Some(Switch::Off)
+    }
+
+    /// Returns this configuration with `off` as the default of `--waiter-limit`.
+    #[must_use]
+    pub fn without_default_waiter_limit(self) -> Self {
+        Self { waiter_limit: self.waiter_limit.or(Some(Switch::Off)), ..self }
     }
 
     /// Whether to start embedded servers of this kind, unless a URL is given.
@@ -335,7 +306,6 @@ impl Config {
     }
 
     /// Whether flags such as `--redis-url` have an effect, so that a message may advise them.
-    #[doc(hidden)]
     #[must_use]
     pub fn uses_url_flags(&self) -> bool {
         !self.has_scenario_servers
@@ -345,12 +315,10 @@ impl Config {
     /// relays of `--latency`.
     #[must_use]
     pub fn is_child(&self) -> bool {
-        self.is_child
+        self.inherited.is_child
     }
 
-    /// The configured URLs of a backend, joined by commas. They may hold passwords. Internal to
-    /// Locklab.
-    #[doc(hidden)]
+    /// The configured URLs of a backend, joined by commas. They may hold passwords.
     #[must_use]
     pub fn urls(&self, backend: Backend) -> Option<String> {
         let urls = match backend {

@@ -150,34 +150,9 @@ pub fn check_threads() -> Result<(), &'static str> {
 
 /// The arguments of this process, normalized.
 pub(super) fn arguments() -> Vec<OsString> {
-    let mut args: Vec<OsString> = renamed_arguments().collect();
+    let mut args: Vec<OsString> = env::args_os().collect();
     values::normalize_arguments(&Cli::command_line(), &mut args);
     args
-}
-
-/// The arguments of this process, with the former `advise --servers` (a list) renamed to `--have`.
-/// The name now belongs to a server flag, which takes a number.
-fn renamed_arguments() -> impl Iterator<Item = OsString> {
-    let given: Vec<OsString> = env::args_os().collect();
-    let is_advise = given.iter().any(|arg| arg == "advise");
-    let kinds = |arg: &OsString| {
-        let arg = arg.to_str()?;
-        arg.starts_with(|first: char| first.is_ascii_lowercase()).then(|| arg.to_owned())
-    };
-    let mut args = given.into_iter().peekable();
-    std::iter::from_fn(move || {
-        let arg = args.next()?;
-        let joined = arg.to_str().and_then(|it| it.strip_prefix("--servers=")).map(OsString::from);
-        let renamed = match joined {
-            _ if !is_advise => None,
-            Some(value) => kinds(&value).map(|kinds| format!("--have={kinds}")),
-            None => {
-                let is_meant = arg == "--servers" && args.peek().and_then(kinds).is_some();
-                is_meant.then(|| "--have".to_owned())
-            }
-        };
-        Some(renamed.map_or(arg, OsString::from))
-    })
 }
 
 /// Whether the environment asks for ASCII-only output.

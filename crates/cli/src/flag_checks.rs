@@ -9,22 +9,23 @@ use clap::{Arg, ArgMatches, Command, error::ErrorKind, parser::ValueSource};
 
 pub use self::unused_flags::LabFlag;
 use self::workload::Workload;
-use super::Cli;
+use super::{Config, Scenario};
 
 /// Checks the typed flags. Returns those that configure a lab, for a command that learns only later
 /// which backends it needs.
 pub(super) fn check(
-    cli: &Cli,
+    config: &Config,
+    scenario: Option<&Scenario>,
     command: &Command,
     matches: &ArgMatches,
 ) -> Result<Vec<LabFlag>, clap::Error> {
     // Its parent has checked them.
-    if cli.config.is_child {
+    if config.is_child() {
         return Ok(Vec::new());
     }
     let (name, matches) = matches.subcommand().unwrap_or(("serve", matches));
     let command = command.find_subcommand(name).unwrap_or(command);
-    let workload = Workload::new(name, command, cli, matches);
+    let workload = Workload::new(name, command, config, scenario, matches);
     let typed = || command.get_arguments().filter(|it| is_typed(matches, it.get_id().as_str()));
     let problem = |flag: &Arg| {
         let long = flag.get_long()?;

@@ -11,6 +11,8 @@ const RUN: &str = "LOCKLAB_PARENT_RUN";
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Inherited {
+    /// Whether there is such a parent.
+    pub is_child: bool,
     /// The backends whose URLs are those of embedded servers.
     pub embedded: Vec<Backend>,
     /// The id of a scenario's run, which names its private tables.
@@ -18,10 +20,11 @@ pub(crate) struct Inherited {
 }
 
 impl Inherited {
-    pub fn read() -> Self {
+    pub fn read(is_child: bool) -> Self {
         let names = env::var(EMBEDDED).unwrap_or_default();
         let is_named = |backend: &Backend| names.split(',').any(|it| it == <&str>::from(*backend));
         Self {
+            is_child,
             embedded: Backend::VARIANTS.iter().copied().filter(is_named).collect(),
             run: env::var(RUN).ok().and_then(|it| it.parse().ok()),
         }

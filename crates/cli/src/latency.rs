@@ -12,7 +12,7 @@ use locklab_shop::strategy::server::Backend;
 /// The highest latency, in seconds.
 pub const LATENCY_MAX_SECS: u64 = 10;
 
-/// The value of `--latency`. It is empty without the flag. Internal to Locklab.
+/// The value of `--latency`. It is empty without the flag.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct LatencyFlag(
     /// An entry without a backend applies to those that have no entry.

@@ -13,14 +13,13 @@ mod embed;
 mod environment;
 mod failover;
 mod flag_checks;
-mod flag_names;
+mod holds_format;
 mod inherited;
 mod inherited_flags;
 mod latency;
 mod leader;
 mod lock_flag;
 mod man_pages;
-mod named_strategies;
 mod nemesis;
 mod output;
 mod parsers;
@@ -36,18 +35,15 @@ mod sql_connection;
 mod suggestion;
 mod tls;
 
-use clap::{ArgMatches, CommandFactory, FromArgMatches, Parser, Subcommand, error::ErrorKind};
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand, error::ErrorKind};
 
 pub use self::advise::{
-    AdviseArgs, AdviseOptions, Change, DoubleSale, Failover, Runs, Spread, Target, Value,
-    WANTING_MAX, WorkWhen, values,
+    AdviseArgs, Conflict, DoubleSale, Failover, ProcessCount, Runs, Target, WANTING_MAX,
 };
-pub use self::anomaly::{Anomaly, AnomalyArgs, AnomalyName, AnomalySelection};
+pub use self::anomaly::{Anomaly, AnomalyArgs};
 pub use self::charge::ChargeArgs;
-pub use self::choose_ttl::{ChooseTtlArgs, HoldsFormat};
+pub use self::choose_ttl::ChooseTtlArgs;
 pub use self::compare::CompareArgs;
-#[doc(hidden)]
-pub use self::compare::CompareOptions;
 pub use self::config::{Config, LogFormat};
 pub use self::embed::Embed;
 pub use self::environment::{
@@ -55,17 +51,14 @@ pub use self::environment::{
 };
 pub use self::failover::{FailoverArgs, FailoverPart};
 pub use self::flag_checks::LabFlag;
-#[doc(hidden)]
+pub use self::holds_format::HoldsFormat;
 pub use self::latency::{LATENCY_MAX_SECS, LatencyFlag};
 pub use self::leader::LeaderArgs;
-#[doc(hidden)]
-pub use self::lock_flag::with_added_strategies;
 pub use self::man_pages::{CompletionsArgs, ManArgs};
 pub use self::nemesis::{FaultName, NemesisArgs};
 pub use self::output::OutputArgs;
 pub use self::parsers::{each_once, name};
-pub use self::partition::{How, PartName, PartitionArgs, Via};
-#[doc(hidden)]
+pub use self::partition::{FailureMode, PartName, PartitionArgs, PartitionMethod};
 pub use self::pitfalls::{Pitfall, PitfallsArgs};
 pub use self::race::{
     CrashArgs, DeadlockArgs, Expect, OversellArgs, PauseArgs, RetryArgs, RunArgs,
@@ -76,9 +69,7 @@ pub use self::scenarios::Scenario;
 pub use self::secret::Secret;
 pub use self::server_process::MemberArgs;
 pub use self::sql_connection::DatabaseArgs;
-#[doc(hidden)]
 pub use self::sql_connection::waits_on_connection;
-#[doc(hidden)]
 pub use self::tls::TlsArgs;
 
 /// The exit code for invalid usage or configuration: `EX_USAGE` of sysexits.h.
@@ -105,91 +96,83 @@ const AFTER_HELP: &str = "\
 #[derive(Debug, Parser)]
 #[command(name = "locklab", version, max_term_width = 100)]
 #[command(after_help = format!("{AFTER_HELP}\n\n{EXIT_CODES}"))]
-pub struct Cli {
+pub struct CommandLine<C: Subcommand> {
     /// The flags of the configuration.
     #[command(flatten)]
     pub config: Config,
     /// The command. Without one, the program serves.
     #[command(subcommand)]
-    pub command: Option<Command>,
+    pub command: Option<C>,
 }
 
-impl Cli {
-    /// Reads the command line.
+/// The command line of the lab, without the checkers.
+pub type Cli = CommandLine<LabCommand>;
+
+impl<C: Subcommand> CommandLine<C> {
+    /// Reads and checks the command line of this process. `as_lab` returns a command if it is one
+    /// of the lab's.
     ///
     /// # Errors
     /// The command line is not valid, or asks for the help or the version.
-    pub fn read() -> Result<Self, clap::Error> {
-        Self::read_with(&[]).map(|(cli, _)| cli)
-    }
-
-    /// Reads a command line that has `extra` subcommands. If one of them is given, `command` is
-    /// `None`, and the matches have its arguments.
-    ///
-    /// # Errors
-    /// Those of [`Self::read`].
-    pub fn read_with(extra: &[clap::Command]) -> Result<(Self, ArgMatches), clap::Error> {
-        let command_line = || with_added_strategies(Self::command_line_with(extra));
-        let mut command = command_line();
+    pub fn read(as_lab: fn(&mut C) -> Option<&mut LabCommand>) -> Result<Self, clap::Error> {
+        let mut command = Self::command_line();
         let mut matches = command.try_get_matches_from_mut(environment::arguments());
         let shadowed_env_flag =
             matches.as_ref().ok().and_then(|it| environment::shadowed_env_flag(&command, it));
         if let Some(flag) = shadowed_env_flag {
             // Reads it again, without that variable.
-            command = command_line().mut_arg(flag, |flag| flag.env(None::<&'static str>));
+            command = Self::command_line().mut_arg(flag, |flag| flag.env(None::<&'static str>));
             matches = command.try_get_matches_from_mut(environment::arguments());
         }
         let matches = matches.map_err(|error| {
             let error = suggestion::add_to_error(error, &command);
             environment::add_env_var_to_error(error, &mut command)
         })?;
-        let mut cli =
+        let mut line =
             Self::from_arg_matches(&matches).map_err(|error| error.format(&mut command))?;
-        cli.config.clear_empty_values();
-        cli.config.inherited = inherited::Inherited::read();
-        environment::complete_postgres_url(&mut cli.config);
+        let config = &mut line.config;
+        let lab = line.command.as_mut().and_then(as_lab);
+        let is_child =
+            matches!(lab, Some(LabCommand::Member(_) | LabCommand::Scenario(Scenario::Buyers)));
+        config.clear_empty_values();
+        config.inherited = inherited::Inherited::read(is_child);
+        environment::complete_postgres_url(config);
         let name = matches.subcommand_name().unwrap_or("serve");
-        if !cli.config.latency.is_empty() && !scenarios::supports_latency(name) {
+        if !config.latency.is_empty() && !scenarios::supports_latency(name) {
             let message = format!(
                 "`locklab {name}` does not support --latency (LOCKLAB_LATENCY), because it makes \
                  its own connections to the servers. Remove the flag, or unset the variable\n"
             );
             return Err(clap::Error::raw(ErrorKind::ArgumentConflict, message));
         }
-        cli.config.is_child =
-            matches!(cli.command, Some(Command::Member(_) | Command::Scenario(Scenario::Buyers)));
-        cli.config.read_strategies(&matches);
-        cli.config.advise = AdviseOptions::from_matches(&matches);
-        cli.config.compare = CompareOptions::from_matches(&matches);
-        cli.config.holds_format = HoldsFormat::from_matches(&matches);
-        if let Some(Command::Scenario(scenario)) = &mut cli.command {
-            flag_names::apply(scenario, &matches);
+        let mut scenario = match lab {
+            Some(LabCommand::Scenario(scenario)) => Some(scenario),
+            _ => None,
+        };
+        if let Some(scenario) = &mut scenario {
             scenario.fit_defaults(&matches);
         }
-        cli.config.advise.lab_flags = flag_checks::check(&cli, &command, &matches)?;
-        Ok((cli, matches))
+        let lab_flags = flag_checks::check(config, scenario.as_deref(), &command, &matches)?;
+        match scenario {
+            Some(Scenario::Advise(args)) => args.lab_flags = lab_flags,
+            Some(Scenario::Compare(args)) => args.sized_pools = compare::sized_pools(&matches),
+            _ => {}
+        }
+        Ok(line)
     }
 
     /// The definition of the command line. Every subcommand accepts all flags of the configuration.
     #[must_use]
     pub fn command_line() -> clap::Command {
-        Self::command_line_with(&[])
-    }
-
-    /// The same with `extra` subcommands, which [`Command`] has no variant for.
-    #[must_use]
-    pub fn command_line_with(extra: &[clap::Command]) -> clap::Command {
-        let command = Self::command().subcommands(extra).mut_subcommands(HoldsFormat::augment);
-        let command =
-            command.mut_subcommands(flag_names::augment).mut_subcommands(CompareOptions::augment);
-        let command = command_groups::with_grouped_help(command);
+        let command = command_groups::with_grouped_help(Self::command());
         inherited_flags::with_inherited_flags(command.mut_args(|flag| flag.global(true)))
     }
 }
 
-/// A command of the program.
+/// A command of the lab.
 #[derive(Debug, Clone, Subcommand)]
-pub enum Command {
+#[allow(clippy::large_enum_variant, reason = "a process has one")]
+pub enum LabCommand {
     /// Start the HTTP server (the default command)
     Serve,
     /// One of the server processes that `serve --servers` starts

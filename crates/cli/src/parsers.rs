@@ -159,9 +159,6 @@ pub(super) fn work(text: &str) -> Result<Duration, String> {
 pub(super) mod predecessor {
     use super::{BareUnit, Duration, duration};
 
-    /// The commands that it had.
-    pub const COMMANDS: [&str; 4] = ["oversell", "deadlock", "crash", "retry"];
-
     pub fn ttl(text: &str) -> Result<Duration, String> {
         super::ttl(&with_millis(text))
     }

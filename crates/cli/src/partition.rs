@@ -21,13 +21,13 @@ pub struct PartitionArgs {
     /// The ways in which the servers fail, separated by commas. This flag applies only when --part
     /// is `minority`, `majority`, `etcd-member` or `zookeeper-server` [default: all]
     #[arg(long = "how", value_name = "HOW", value_enum, value_delimiter = ',',
-          default_values_t = How::value_variants(), hide_default_value = true)]
-    pub hows: Vec<How>,
+          default_values_t = FailureMode::value_variants(), hide_default_value = true)]
+    pub hows: Vec<FailureMode>,
 
     /// How Locklab cuts Redlock nodes off from the network. To use network namespaces, you need
     /// root privileges and the `ip` command
     #[arg(long, default_value = "auto")]
-    pub via: Via,
+    pub via: PartitionMethod,
 
     /// Number of units to sell while nodes fail and recover
     #[arg(long, default_value_t = 30, value_parser = number::between::<u64>(12, 10_000))]
@@ -91,7 +91,7 @@ pub enum PartName {
 
 /// How a server fails.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub enum How {
+pub enum FailureMode {
     /// The server is paused (SIGSTOP).
     Stop,
     /// The server crashes (SIGKILL). If the server is a Redlock node, it restarts with no data.
@@ -102,7 +102,7 @@ pub enum How {
 
 /// What cuts off the nodes of Redlock.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub enum Via {
+pub enum PartitionMethod {
     /// Use network namespaces if Locklab has permission to create them. Otherwise, use a proxy.
     Auto,
     /// Run each Redlock node in its own network namespace.

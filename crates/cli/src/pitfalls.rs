@@ -1,18 +1,13 @@
 //! The flags of `locklab pitfalls`.
 
-use clap::{Parser, ValueEnum};
+use clap::{Args, ValueEnum};
 use tokio::time::Duration;
 
 use super::{lock_flag::StrategyFilter, parsers::ttl, race::RunArgs};
 use locklab_shop::strategy::StrategyId;
 
-/// Show the two bugs of a lock made of SETNX, EXPIRE and DEL
-///
-/// `naive` has both bugs. `safe` fixes them: it sets the key and its TTL in one command, and
-/// deletes the key only if it still has the holder's token.
-#[derive(Debug, Clone, Parser)]
-#[command(name = Self::NAME)]
-#[non_exhaustive]
+/// Which bugs `locklab pitfalls` shows, and under which locks.
+#[derive(Debug, Clone, Args)]
 pub struct PitfallsArgs {
     /// The bugs to run, separated by commas [default: both]
     #[arg(long = "part", value_name = "PART", value_enum, value_delimiter = ',',
@@ -31,17 +26,6 @@ pub struct PitfallsArgs {
     /// The flags for runs, seed and report.
     #[command(flatten)]
     pub run: RunArgs,
-}
-
-impl PitfallsArgs {
-    /// The name of the subcommand.
-    pub const NAME: &str = "pitfalls";
-
-    /// Whether the strategy's lock is a key in Redis.
-    #[must_use]
-    pub fn supports(strategy: StrategyId) -> bool {
-        strategy.definition().has_redis_lock()
-    }
 }
 
 /// A bug of the `naive` lock.

@@ -7,12 +7,11 @@ use strum::VariantArray;
 use tokio::time::Duration;
 
 use super::{
-    config::Config,
     lock_flag::StrategyFilter,
     output::OutputArgs,
     parsers::{
         each_once, mistake, policy, positive_duration, predecessor, processes, random, seed, ttl,
-        units, work,
+        units,
     },
 };
 use locklab_locks::wait::RetryPolicy;
@@ -73,9 +72,15 @@ pub struct OversellArgs {
           value_parser = number::between::<u32>(1, BUYERS_MAX))]
     pub concurrency: u32,
 
+    /// How long each purchase works between reading and writing the stock. This is `delay` in the
+    /// HTTP API
+    #[arg(long, default_value = "5ms", value_parser = predecessor::work, conflicts_with = "delay")]
+    work: Duration,
+
     /// How long each purchase waits between reading and writing the stock
-    #[arg(long, default_value = "5ms", value_parser = predecessor::delay)]
-    pub delay: Duration,
+    // No alias of `--work`, because a number without a unit counts microseconds here.
+    #[arg(long, hide = true, value_parser = predecessor::delay)]
+    delay: Option<Duration>,
 
     /// Lock TTL
     #[arg(long, default_value = "5s", value_parser = predecessor::ttl)]
@@ -120,12 +125,17 @@ pub struct OversellArgs {
 }
 
 impl OversellArgs {
-    /// The strategies to sell under, each once and in display order. Internal to Locklab.
-    #[doc(hidden)]
+    /// How long each purchase works.
     #[must_use]
-    pub fn strategies(&self, config: &Config) -> Vec<StrategyId> {
-        let standard = Vec::from_iter(StrategyId::standard());
-        let mut strategies = config.strategies(if self.all { &standard } else { &self.lock });
+    pub fn work(&self) -> Duration {
+        self.delay.unwrap_or(self.work)
+    }
+
+    /// The strategies to sell under, each once and in display order.
+    #[must_use]
+    pub fn strategies(&self) -> Vec<StrategyId> {
+        let mut strategies =
+            if self.all { StrategyId::standard().collect() } else { each_once(&self.lock) };
         strategies.sort_by_key(|strategy| strategy.index());
         strategies
     }
@@ -216,9 +226,10 @@ pub struct RetryArgs {
     #[arg(long, default_value = "2s", value_parser = predecessor::ttl)]
     pub ttl: Duration,
 
-    /// How long each purchase waits between reading and writing the stock
-    #[arg(long, default_value = "1ms", value_parser = work)]
-    pub delay: Duration,
+    /// How long each purchase works between reading and writing the stock. This is `delay` in the
+    /// HTTP API
+    #[arg(long, default_value = "1ms", value_parser = predecessor::work)]
+    pub work: Duration,
 
     /// Locking strategy to test
     #[arg(long, default_value = "safe", value_parser = StrategyFilter::Any.parser())]

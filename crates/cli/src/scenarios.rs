@@ -13,10 +13,10 @@ use super::{
     leader::LeaderArgs,
     nemesis::NemesisArgs,
     partition::PartitionArgs,
+    pitfalls::PitfallsArgs,
     race::{CrashArgs, DeadlockArgs, OversellArgs, PauseArgs, RetryArgs},
     run_all::RunAllArgs,
 };
-use locklab_locks::wait::RetryPolicy;
 
 /// The scenarios that inject faults, and so never use the user's servers.
 const FAULT_INJECTING: [&str; 5] = ["check", "check-app", "failover", "nemesis", "partition"];
@@ -36,7 +36,7 @@ pub(super) fn supports_latency(name: &str) -> bool {
     uses_external_backends(name) && name != "anomaly"
 }
 
-/// A scenario, or a process that a scenario starts. `scenario::run` needs an arm for each variant.
+/// A scenario, or a process that a scenario starts.
 #[derive(Debug, Clone, Subcommand)]
 pub enum Scenario {
     /// Recommend a lock, or an alternative, for your use case
@@ -47,6 +47,12 @@ pub enum Scenario {
     /// exit code is 1. To test a lock, set --lock. To count the oversell as a pass, add
     /// --expect=oversell.
     Oversell(OversellArgs),
+    /// Show the two bugs of a lock made of SETNX, EXPIRE and DEL
+    ///
+    /// `naive` has both bugs. `safe` fixes them: it sets the key and its TTL in one command, and
+    /// deletes the key only if it still has the holder's token.
+    #[command(display_order = 999)] // Last in the man page.
+    Pitfalls(PitfallsArgs),
     /// Pause a lock holder until its lock expires
     Pause(PauseArgs),
     /// Kill a lock holder, and measure how long recovery takes
@@ -109,21 +115,24 @@ impl Scenario {
     /// Moves defaults out of the way of typed flags, which they would cut or contradict.
     pub(super) fn fit_defaults(&mut self, matches: &ArgMatches) {
         let Some((_, own)) = matches.subcommand() else { return };
-        if let Self::Retry(RetryArgs { base, cap, .. })
-        | Self::Compare(CompareArgs { base, cap, .. }) = self
-        {
-            if !is_typed(own, "cap") {
-                *cap = (*cap).max(*base);
-            } else if !is_typed(own, "base") {
-                *base = (*base).min(*cap);
-            }
-        }
         match self {
-            Self::Retry(args) if args.wait.is_some() && !is_typed(own, "max_retries") => {
-                args.max_retries = u32::MAX;
+            Self::Retry(args) => {
+                if !is_typed(own, "cap") {
+                    args.cap = args.cap.max(args.base);
+                } else if !is_typed(own, "base") {
+                    args.base = args.base.min(args.cap);
+                }
+                if args.wait.is_some() && !is_typed(own, "max_retries") {
+                    args.max_retries = u32::MAX;
+                }
             }
-            Self::Compare(args) if is_typed(own, "wait") && !is_typed(own, "retry") => {
-                args.retry.retain(|policy| *policy != RetryPolicy::None);
+            Self::Compare(args) => {
+                if !is_typed(own, "cap") {
+                    args.cap = args.cap.max(args.base());
+                }
+                if args.is_sweep() && !is_typed(own, "duration") {
+                    args.duration = None;
+                }
             }
             Self::Partition(args) if !is_typed(own, "restart_delay") => {
                 args.restart_delay = args.restart_delay.max(args.ttl);

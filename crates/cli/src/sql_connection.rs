@@ -62,7 +62,7 @@ impl DatabaseArgs {
 }
 
 /// Whether the strategy's clients wait for their lock on a pooled connection, so that
-/// `--waiter-limit` applies. Internal to Locklab.
+/// `--waiter-limit` applies.
 #[must_use]
 pub fn waits_on_connection(strategy: StrategyId) -> bool {
     let row = strategy.definition();

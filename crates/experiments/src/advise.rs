@@ -19,13 +19,10 @@ use std::io::{self, Write};
 
 use serde::Serialize;
 
-pub use self::advice::ONCE;
 use self::{
-    case::Case,
     decision::Decision,
     measurements::Measurement,
     rules::{Fit, assessments, is_lock},
-    workload::Workload,
 };
 use super::{
     Harness, Progress, ScenarioError,
@@ -35,29 +32,12 @@ use super::{
         settings::Settings,
     },
 };
-use locklab_cli::{AdviseArgs, Change, Config, EXIT_USAGE, Spread, WorkWhen, name};
+use locklab_cli::{AdviseArgs, Config, EXIT_USAGE};
 use locklab_report::{CheckResult, Part, Report, Table};
 use locklab_shop::{
     measure::sample,
-    strategy::{Family, StrategyId, server::Store},
+    strategy::{Family, StrategyId},
 };
-
-/// The recommended strategy for stock in this store, the reason, and the `locklab advise` flags for
-/// the same case. `None` if no strategy fits.
-#[must_use]
-pub fn choose(
-    store: Store,
-    work_when: WorkWhen,
-    processes: Spread,
-) -> Option<(StrategyId, String, String)> {
-    let change = if store == Store::Redis { Change::Counter } else { Change::Row };
-    let servers = vec![store.into()];
-    let case = Case { processes, change, work_when, servers, ..Case::default() };
-    let decision = Decision::from_case(case, &Workload::default());
-    let flags = format!("{} --processes {}", decision.flags(), name(&processes));
-    let advice = decision.advice;
-    Some((advice.strategy?, advice.reason.trim_end_matches('.').to_owned(), flags))
-}
 
 /// The detailed report measures at most this many strategies.
 const MEASURED_MAX: usize = 6;
@@ -108,7 +88,7 @@ pub async fn run(config: &Config, args: &AdviseArgs) -> Result<u8, ScenarioError
             return text(&report, true, width);
         }
         let summary = summary::render(&decision, test_result.as_deref(), width);
-        if config.advise.details {
+        if args.details {
             let details = text(&Report { answer: None, ..report }, false, width);
             return format!("{summary}\n{details}");
         }
@@ -120,9 +100,9 @@ pub async fn run(config: &Config, args: &AdviseArgs) -> Result<u8, ScenarioError
 
 /// Asks the questions that the flags leave open, and tests the advice.
 async fn advise(config: &Config, args: &AdviseArgs) -> Result<AdviceReport, ScenarioError> {
-    let is_detailed = config.advise.details || args.report.json || args.report.html.is_some();
-    let decision = prompts::decide(args, &config.advise, &config.stop).await?;
-    let (report, test_result) = report(config, &decision, args.seed, is_detailed).await?;
+    let is_detailed = args.details || args.report.json || args.report.html.is_some();
+    let decision = prompts::decide(args, &config.stop).await?;
+    let (report, test_result) = report(config, args, &decision, is_detailed).await?;
     let not_measured = || decision.advice.measured_as.map(|_| "Not measured.".to_owned());
     let test_result = test_result.or_else(not_measured);
     Ok(AdviceReport { report, decision, test_result, is_detailed })
@@ -151,11 +131,12 @@ fn explain_failures(report: &Report) {
 /// The report, and the test result of the recommended code, if it was measured.
 async fn report(
     config: &Config,
+    args: &AdviseArgs,
     decision: &Decision,
-    seed: u64,
     is_detailed: bool,
 ) -> Result<(Report, Option<String>), ScenarioError> {
     let case = &decision.case;
+    let seed = args.seed;
     let assessments = assessments(decision);
     let strategies = if is_detailed {
         to_measure(&assessments)
@@ -175,7 +156,7 @@ async fn report(
     let answer = Some(format!("{} {}{assumed}", advice.sentence(), advice.reason));
     let needed = if runs_tests(decision, is_detailed) { needed } else { &[] };
     let needed = Vec::from_iter(needed.iter().copied());
-    flags::require_use(&config.advise, &needed, decision).map_err(ScenarioError::Usage)?;
+    flags::require_use(args, &needed, decision).map_err(ScenarioError::Usage)?;
     if needed.is_empty() {
         return Ok((Report { answer, parts, ..Report::new("advise") }, None));
     }

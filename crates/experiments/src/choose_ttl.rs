@@ -38,13 +38,13 @@ enum Source {
 
 pub async fn run(config: &Config, args: &ChooseTtlArgs) -> Result<Report, ScenarioError> {
     let source = match &args.holds {
-        Some(path) => Source::Imported(hold_times::load(config, path).await?),
+        Some(path) => Source::Imported(hold_times::load(config, path, &args.holds_format).await?),
         None => Source::Sampled(Work::between(args.work_p50, args.work_p99)?),
     };
     // Nothing is recorded in the history, because the receipts have all that is needed.
     let mut config = config.clone();
     config.history = 0;
-    let harness = Harness::open(&config, &[config.strategy(args.lock)], 0).await?;
+    let harness = Harness::open(&config, &[args.lock], 0).await?;
     let mut report = harness.report("choose-ttl", Some(args.seed)).await;
     let chosen = choose(&harness, args, &source).await;
     harness.close().await;
@@ -58,7 +58,7 @@ async fn choose(
     args: &ChooseTtlArgs,
     source: &Source,
 ) -> Result<(String, Vec<Part>), ScenarioError> {
-    let lock = harness.config.strategy(args.lock);
+    let lock = args.lock;
     let mut rng = SmallRng::seed_from_u64(args.seed);
     harness.need(lock)?;
     let settings = Settings::default();
@@ -131,7 +131,7 @@ async fn given(
     let mut part = Part::new(format!("Lock hold time (samples: {})", holds.millis.len()));
     part.measure("hold time", "ms", holds.millis.clone());
     // Measure the overhead. Imported hold times already include it, so it must not be added again.
-    let lock = harness.config.strategy(args.lock);
+    let lock = args.lock;
     let works = [Duration::from_millis(1); ADDED_SAMPLES];
     let purchases = workloads::measure(harness, lock, &works, ADDED_BUYERS).await?;
     let added: Vec<f64> = purchases.iter().map(|it| it.held_ms - it.work_ms).collect();
@@ -148,7 +148,7 @@ async fn measured(
     args: &ChooseTtlArgs,
     works: Vec<Duration>,
 ) -> Result<(Samples, Part), ScenarioError> {
-    let lock = harness.config.strategy(args.lock);
+    let lock = args.lock;
     let name = lock.name();
     let _spinner = Progress::spinner(format!("Measuring {} purchases with `{name}`", args.samples));
     let purchases = workloads::measure(harness, lock, &works, args.concurrency).await?;

@@ -41,12 +41,17 @@ use locklab_report::{Part, Report};
 use locklab_shop::strategy::StrategyId;
 
 pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, ScenarioError> {
-    let locks = config.strategies(&args.lock);
-    let policies = each_once(&args.retry);
+    // A run with a rate predicts an application, whose pool has no waiter limit.
+    let config = &match args.rate.is_empty() {
+        true => config.clone(),
+        false => config.clone().without_default_waiter_limit(),
+    };
+    let locks = each_once(&args.lock);
+    let policies = args.policies();
     let seed = args.seed;
     let (load, sweep) = sweep::read(args, config).await?;
     let loads = sweep.as_ref().map_or_else(|| vec![load], |it| it.loads.clone());
-    let has_own_policy = sweep.is_some() && !config.compare.has_retry;
+    let has_own_policy = sweep.is_some() && args.retry.is_none();
     if let Some(sweep) = &sweep {
         let count = |lock| if has_own_policy { 1 } else { policies::listed(args, lock).len() };
         let cells: usize = locks.iter().copied().map(count).sum();
@@ -60,7 +65,7 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, Scenario
     for &lock in &locks {
         let mut part = Part::new(title(lock, &loads));
         let policies = match has_own_policy {
-            true => vec![policies::usual(&harness, lock).await],
+            true => vec![policies::usual(&harness, args, lock).await],
             false => policies::listed(args, lock),
         };
         let claim =
@@ -94,7 +99,7 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, Scenario
         report.parts.push(part);
     }
     if !samples.is_empty() {
-        let sized_pools = &config.compare.sized_pools;
+        let sized_pools = &args.sized_pools;
         let (mut answer, mut part, shown): (_, _, Vec<&str>) = match &sweep {
             Some(sweep) => {
                 let all = Series::all(&cells, &loads, &samples, sized_pools);

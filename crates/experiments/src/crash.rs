@@ -12,7 +12,7 @@ use super::{
     RunContext, ScenarioError,
     harness::{final_state::describe_outcome, untested::Tested},
 };
-use locklab_cli::CrashArgs;
+use locklab_cli::{CrashArgs, each_once};
 use locklab_locks::{duration, step::Step};
 use locklab_report::{Part, Report, RunEntry};
 use locklab_shop::strategy::{Expected, Family, StrategyId, server::Backend};
@@ -52,7 +52,7 @@ impl ReleasedBy {
 
 pub async fn run(context: &RunContext, args: &CrashArgs) -> Result<Report, ScenarioError> {
     let CrashArgs { ttl, work, ttl_edge, .. } = *args;
-    let locks = context.config.strategies(&args.lock);
+    let locks = each_once(&args.lock);
     let settings = ("crash", RECORDS, Some(args.run.seed));
     let tested = Tested::default();
     let mut report = context

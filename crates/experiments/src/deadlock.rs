@@ -19,7 +19,7 @@ use super::{
         schedule::Schedule,
     },
 };
-use locklab_cli::DeadlockArgs;
+use locklab_cli::{DeadlockArgs, each_once};
 use locklab_locks::{
     fault::{Action, Fault},
     step::Step,
@@ -69,7 +69,7 @@ impl DeadlockBreaker {
 }
 
 pub async fn run(context: &RunContext, args: &DeadlockArgs) -> Result<Report, ScenarioError> {
-    let locks = context.config.strategies(&args.lock);
+    let locks = each_once(&args.lock);
     let order = match args.processes {
         _ if args.mitigate => "in sorted order",
         0..=2 => "in opposite order",

@@ -23,7 +23,7 @@ mod retry_comparison;
 mod run_all;
 
 pub use self::{
-    advise::{ONCE, choose, decision},
+    advise::decision,
     error::{ScenarioError, system_hint},
     harness::{
         progress::{CurrentStep, ProgressHandle},
@@ -36,7 +36,7 @@ use self::harness::{
     progress::Progress, record_versions, stall::StallMonitor, until,
 };
 use futures_util::future::LocalBoxFuture;
-use locklab_cli::{AnomalySelection, Config, PitfallsArgs, Scenario};
+use locklab_cli::{Config, Scenario};
 
 /// How a command shows its progress and its report.
 pub mod output {
@@ -66,6 +66,7 @@ pub fn run<'a>(
                 return harness::race::worker_process::run(config).await.map(|()| 0);
             }
             Scenario::Oversell(args) => (&args.run.report, Box::pin(oversell::run(context, args))),
+            Scenario::Pitfalls(args) => (&args.run.report, Box::pin(pitfalls::run(context, args))),
             Scenario::Deadlock(args) => (&args.run.report, Box::pin(deadlock::run(context, args))),
             Scenario::Crash(args) => (&args.run.report, Box::pin(crash::run(context, args))),
             Scenario::Retry(args) => {
@@ -79,42 +80,12 @@ pub fn run<'a>(
             Scenario::Failover(args) => (&args.report, Box::pin(failover::run(config, args))),
             Scenario::Nemesis(args) => (&args.report, Box::pin(nemesis::run(config, args))),
             Scenario::Anomaly(args) => {
-                let names = args.names.iter().map(|name| (*name).into()).collect();
-                (&args.report, Box::pin(anomaly::run(config, names)))
+                (&args.report, Box::pin(anomaly::run(config, args.names.clone())))
             }
             Scenario::Charge(args) => (&args.report, Box::pin(charge::run(config, args))),
             Scenario::Advise(args) => return advise::run(config, args).await,
             Scenario::ChooseTtl(args) => (&args.report, Box::pin(choose_ttl::run(config, args))),
         };
         print_report(config, output, report).await
-    })
-}
-
-/// Like [`run`] for `locklab anomaly`, with the anomalies that [`Scenario`] cannot name.
-#[doc(hidden)]
-pub fn run_anomalies<'a>(
-    config: &'a Config,
-    matches: &'a clap::ArgMatches,
-) -> LocalBoxFuture<'a, Result<u8, ScenarioError>> {
-    Box::pin(async move {
-        let AnomalySelection { names, report } = clap::FromArgMatches::from_arg_matches(matches)
-            .map_err(|error| ScenarioError::Usage(error.to_string()))?;
-        let scenario: LocalBoxFuture<'_, _> = Box::pin(anomaly::run(config, names));
-        print_report(config, &report, scenario).await
-    })
-}
-
-/// Like [`run`] for `locklab pitfalls`, which [`Scenario`] has no variant for.
-#[doc(hidden)]
-pub fn run_pitfalls<'a>(
-    config: &'a Config,
-    matches: &'a clap::ArgMatches,
-) -> LocalBoxFuture<'a, Result<u8, ScenarioError>> {
-    Box::pin(async move {
-        let args: PitfallsArgs = clap::FromArgMatches::from_arg_matches(matches)
-            .map_err(|error| ScenarioError::Usage(error.to_string()))?;
-        let context = RunContext { config: config.clone(), host: None };
-        let scenario: LocalBoxFuture<'_, _> = Box::pin(pitfalls::run(&context, &args));
-        print_report(config, &args.run.report, scenario).await
     })
 }

@@ -33,7 +33,7 @@ use self::{
     workload::{StrategyProducts, Workload},
 };
 use crate::{Progress, STEP_TIMEOUT, ScenarioError, harness::teardown, until};
-use locklab_cli::{Config, FaultName, NemesisArgs};
+use locklab_cli::{Config, FaultName, NemesisArgs, each_once};
 use locklab_report::{
     Part, Report, counted,
     timeline::{Shade, Span},
@@ -56,7 +56,7 @@ pub struct Phase {
 pub async fn run(config: &Config, args: &NemesisArgs) -> Result<Report, ScenarioError> {
     let progress = Progress::spinner("Starting the backends and Locklab instances");
     let (mut testbed, absent) =
-        Testbed::open(config, &config.strategies(&args.lock), &args.faults()).await?;
+        Testbed::open(config, &each_once(&args.lock), &args.faults()).await?;
     let workload = Arc::clone(&testbed.workload);
     let servers = std::mem::take(&mut testbed.versions);
     let strategies = counted(workload.strategies.len() as u64, "strategy", "strategies");

@@ -45,7 +45,7 @@ const ENTRIES_MAX: usize = 6;
 type Contention = RefCell<Vec<Option<f64>>>;
 
 pub async fn run(context: &RunContext, args: &OversellArgs) -> Result<Report, ScenarioError> {
-    let locks = args.strategies(&context.config);
+    let locks = args.strategies();
     let has_row_lock = |id: &StrategyId| {
         id.definition().family() == Family::LockFree && id.definition().locks_rows()
     };
@@ -105,7 +105,8 @@ async fn sell(
     progress: &Progress,
     contention: &Contention,
 ) -> (Part, Vec<Run>) {
-    let OversellArgs { stock: units, concurrency: buyers, processes, delay: work, ttl, .. } = *args;
+    let OversellArgs { stock: units, concurrency: buyers, processes, ttl, .. } = *args;
+    let work = args.work();
     let retry = RetryOptions { policy: args.retry, ..RetryOptions::default() };
     let race = Race {
         scenario: "oversell",

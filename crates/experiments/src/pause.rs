@@ -18,7 +18,7 @@ use super::{
         schedule::{Purchases, Schedule},
     },
 };
-use locklab_cli::PauseArgs;
+use locklab_cli::{PauseArgs, each_once};
 use locklab_locks::step::Step;
 use locklab_report::{Part, Picture, Report, Run, RunEntry, counted, timeline::Mark};
 use locklab_shop::{
@@ -74,7 +74,7 @@ impl LateWrite {
 
 pub async fn run(context: &RunContext, args: &PauseArgs) -> Result<Report, ScenarioError> {
     let ttl = args.ttl;
-    let locks = context.config.strategies(&args.lock);
+    let locks = each_once(&args.lock);
     let settings = ("pause", RECORDS, Some(args.run.seed));
     context
         .run_per_strategy(settings, &locks, async |harness, lock, progress| {

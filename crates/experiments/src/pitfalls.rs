@@ -18,6 +18,7 @@ use locklab_shop::{
     strategy::{Expected, StrategyId},
 };
 
+const NAME: &str = "pitfalls";
 const RECORDS: u32 = 100;
 const RETRY_DELAY: Duration = Duration::from_millis(10);
 /// How much longer than the TTL a buyer waits for a lock that will expire.
@@ -37,11 +38,11 @@ struct Trial<'a> {
 
 pub async fn run(context: &RunContext, args: &PitfallsArgs) -> Result<Report, ScenarioError> {
     let seed = Some(args.run.seed);
-    let mut all = Report { seed, ..Report::new(PitfallsArgs::NAME) };
+    let mut all = Report { seed, ..Report::new(NAME) };
     let tested = Tested::default();
     for pitfall in each_once(&args.parts) {
-        let locks = context.config.strategies(&args.lock);
-        let settings = (PitfallsArgs::NAME, RECORDS, seed);
+        let locks = each_once(&args.lock);
+        let settings = (NAME, RECORDS, seed);
         let report = context
             .run_per_strategy(settings, &locks, async |harness, lock, progress| {
                 let pitfall_name = locklab_cli::name(&pitfall);
@@ -81,7 +82,7 @@ async fn run_part(
         return (part, runs);
     }
     for number in 1..=args.run.runs {
-        let product = harness.create_product(PitfallsArgs::NAME, lock, units);
+        let product = harness.create_product(NAME, lock, units);
         let product = harness.until_stopped(product).await;
         let Some(product) = product.and_then(|it| part.known(it)) else { break };
         let trial = Trial { harness, lock, ttl, product: &product, number, tested };

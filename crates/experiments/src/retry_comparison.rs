@@ -32,7 +32,7 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioEr
     if config.stop.is_cancelled() {
         return Ok(Report::new("retry"));
     }
-    let lock = config.strategy(args.lock);
+    let lock = args.lock;
     let harness = Harness::open(config, &[lock], args.concurrency).await?;
     let seed = args.run.seed;
     let mut report = harness.report("retry", Some(seed)).await;
@@ -103,7 +103,7 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioEr
 /// The race in which buyers follow this policy.
 fn race(args: &RetryArgs, lock: StrategyId, policy: RetryPolicy) -> Race {
     let RetryArgs {
-        stock, concurrency, processes, delay, ttl, max_retries, base, cap, wait, ..
+        stock, concurrency, processes, work, ttl, max_retries, base, cap, wait, ..
     } = *args;
     // By default, the retry limit ends the wait before the timeout does.
     let wait = wait.unwrap_or_else(|| {
@@ -115,7 +115,7 @@ fn race(args: &RetryArgs, lock: StrategyId, policy: RetryPolicy) -> Race {
         units: stock,
         buyers: concurrency,
         processes,
-        work: delay,
+        work,
         ttl,
         mistake: None,
         patience: RetryOptions { policy, base, cap, max_retries, wait, ..RetryOptions::default() },

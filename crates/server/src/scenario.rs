@@ -1,4 +1,4 @@
-//! Re-exports the CLI scenarios, and runs those that are started as races from the web UI.
+//! Runs the scenarios that are started as races from the web UI.
 
 use std::{panic::AssertUnwindSafe, sync::Arc};
 
@@ -10,7 +10,7 @@ use crate::{
     lab::HttpLab,
 };
 use locklab_cli::Config;
-pub use locklab_experiments::{ScenarioError, run};
+use locklab_experiments::ScenarioError;
 use locklab_report::Report;
 
 /// Runs requested races one at a time, until `stop` is cancelled. Rejects all of them if the

@@ -15,20 +15,6 @@ use crate::support::{
     sql_servers::{MySql, Postgres},
 };
 
-/// `locklab advise` had a list of kinds of servers under this name.
-#[test]
-fn renamed_flag_keeps_its_old_name() {
-    let case = "advise --json --work=100ms --worst=2s --buyers=5 --double-sale=costly \
-                --processes=one --change=counter";
-    let case: Vec<&str> = case.split_whitespace().collect();
-    let advised = |more: &[&str]| {
-        let output = command(&[&case[..], more].concat()).env("PATH", "/nowhere").output().unwrap();
-        assert_ne!(output.status.code(), Some(64), "{more:?}: {}", text(&output.stderr));
-    };
-    advised(&["--servers=redis,postgres"]);
-    advised(&["--servers", "redis"]);
-}
-
 /// Products last until they are deleted. Load tests set an expiry for theirs.
 #[tokio::test]
 async fn product_does_not_expire_by_default() {

@@ -78,11 +78,8 @@ async fn the_error_page_has_the_suggestion_and_the_list() {
 
 #[test]
 fn no_tip_names_a_hidden_flag() {
-    // Each resembles a former spelling, which `--help` does not list.
-    for (flag, hidden) in [("--rate", "--target"), ("--haves", "--have"), ("--buyer", "--buyers")] {
-        let error = usage_error(&["advise", flag, "300"]).replace(&format!("'{flag}'"), "");
-        assert!(!error.contains(hidden), "{error}");
-    }
+    let error = usage_error(&["oversell", "--delai", "300"]);
+    assert!(!error.contains("--delay"), "{error}");
     // These are flags of the server, which every command accepts.
     assert!(!usage_error(&["advise", "--rate", "300"]).contains("--drain-timeout"));
     assert!(usage_error(&["advise", "--redis-ulr", "x"]).contains("did you mean '--redis-url'"));

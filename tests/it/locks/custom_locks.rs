@@ -1,8 +1,6 @@
 //! A registered lock runs under its own name, and its base never shows. The programs are those of
 //! `examples/`.
 
-use clap::Parser;
-use locklab_cli::Cli;
 use reqwest::{Method, header::ACCEPT};
 use serde_json::json;
 
@@ -245,16 +243,5 @@ async fn the_example_of_a_lock_and_a_lock_free_strategy_passes_the_scenarios() {
     for flags in [["pitfalls", "--lock=lease-key"], ["crash", "--lock=one-script"]] {
         expect_report(command_of(&example("own_strategies"), &[flags[0], flags[1], "--json"]))
             .await;
-    }
-}
-
-/// The caller of such a parser would get the stand-in.
-#[test]
-fn released_parsers_reject_an_added_name() {
-    for scenario in
-        ["oversell", "pause", "crash", "retry", "deadlock", "compare", "choose-ttl", "nemesis"]
-    {
-        let parses = |lock| Cli::try_parse_from(["locklab", scenario, "--lock", lock]).is_ok();
-        assert!(parses("safe") && !parses("safe-postgres"), "{scenario}");
     }
 }

@@ -28,7 +28,7 @@ fn only_allowed_files_read_the_environment() {
             "crates/locks/src/clients/sql/connection_url.rs",
             "checkers/check/src/app/project/server_url.rs",
             // Whether to isolate or to ask, and which secrets to mask.
-            "crates/scenarios/src/isolation.rs",
+            "src/checkers/isolation.rs",
             "checkers/check/src/engine/isolation/settings.rs",
             "checkers/check/src/engine/secrets/variables.rs",
             "checkers/check/src/app/testbed/environment.rs",
@@ -56,8 +56,7 @@ fn only_the_facades_depend_on_the_checkers() {
         let dependents = packages.filter(|package| package.contains(&format!("\n \"{name}\",")));
         dependents.filter_map(|package| package.split('"').nth(1)).collect()
     };
-    assert_eq!(dependents("locklab-check"), ["locklab-scenarios"]);
-    assert_eq!(dependents("locklab-scenarios"), ["locklab"]);
+    assert_eq!(dependents("locklab-check"), ["locklab"]);
     assert_eq!(dependents("locklab"), [""; 0]);
     for lab in ["locklab-shop", "locklab-locks"] {
         assert!(!dependents(lab).contains(&"locklab-check"), "{lab}");

@@ -24,7 +24,7 @@ use crate::support::{
 };
 
 /// A case without what is changed, what that costs, and what there is.
-const LOAD: [&str; 6] = ["--work", "2ms", "--worst", "500ms", "--buyers", "4"];
+const LOAD: [&str; 6] = ["--work", "2ms", "--worst", "500ms", "--concurrency", "4"];
 
 fn advise_command(arguments: &[&str]) -> Command {
     command(&[&["advise"], arguments].concat())
@@ -60,9 +60,8 @@ fn titles(report: &Value) -> Vec<&str> {
 #[cfg(feature = "slow-tests")]
 async fn counter_gets_lock_free_advice() {
     let _cpu = reserve(Share::Core).await;
-    let case = ["--change", "counter", "--double-sale", "forbidden"];
-    let available = ["--processes", "many", "--have", "redis"];
-    let report = report(&LOAD, &[case, available].concat()).await;
+    let case = ["--protect", "stock-in-redis", "--processes", "many"];
+    let report = report(&LOAD, &case).await;
     let parts = list(&report, "parts");
     assert!(answer(&report).starts_with("No lock needed: use one atomic update"));
     assert_eq!(names(&parts[1]), ["atomic", "optimistic", "queue", "fenced"]);
@@ -90,8 +89,8 @@ async fn counter_gets_lock_free_advice() {
 async fn row_gets_database_advice_first() {
     let _cpu = reserve(Share::Core).await;
     let postgres = Postgres::shared().await;
-    let case = ["--change", "row", "--double-sale", "costly", "--processes", "one"];
-    let available = ["--have", "postgres", "--postgres-url", &postgres.url];
+    let case = ["--protect", "stock-in-postgres", "--processes", "one"];
+    let available = ["--postgres-url", &postgres.url];
     let report = report(&LOAD, &[&case[..], &available].concat()).await;
     let parts = list(&report, "parts");
     assert!(answer(&report).starts_with("No lock needed: use one atomic update"));
@@ -105,7 +104,7 @@ async fn row_gets_database_advice_first() {
 /// late is shown.
 #[tokio::test]
 async fn external_resource_gets_no_guarantee() {
-    let case = ["--change", "outside", "--double-sale", "forbidden", "--processes", "many"];
+    let case = ["--protect", "job", "--runs-twice", "damage", "--processes", "many"];
     let report = report(&LOAD, &case).await;
     let parts = list(&report, "parts");
     assert!(answer(&report).starts_with("A lock is not enough: use an outbox"));
@@ -123,8 +122,8 @@ async fn external_resource_gets_no_guarantee() {
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn long_work_needs_a_renewed_lease() {
-    let case = ["--change", "outside", "--double-sale", "annoying", "--processes", "many"];
-    let load = ["--work", "2s", "--worst", "10s", "--buyers", "500", "--have", "redis"];
+    let case = ["--protect", "job", "--runs-twice", "wasted-work", "--processes", "many"];
+    let load = ["--work", "2s", "--worst", "10s", "--concurrency", "500", "--backend", "redis"];
     let report = report(&load, &case).await;
     let parts = list(&report, "parts");
     assert_eq!(names(&parts[1]), ["watchdog"]);
@@ -137,8 +136,8 @@ async fn long_work_needs_a_renewed_lease() {
 /// One buyer alone would prove nothing of a lock, so there are two.
 #[tokio::test]
 async fn single_client_is_raced_against_a_second() {
-    let case = ["--change", "outside", "--double-sale", "annoying", "--processes", "many"];
-    let load = ["--work", "1ms", "--worst", "10s", "--buyers", "1", "--have", "redis"];
+    let case = ["--protect", "job", "--runs-twice", "wasted-work", "--processes", "many"];
+    let load = ["--work", "1ms", "--worst", "10s", "--concurrency", "1", "--backend", "redis"];
     let report = report(&load, &case).await;
     let title = titles(&report)[3];
     assert!(title.contains("scaled to 2 clients instead of 1"), "{title}");
@@ -149,7 +148,7 @@ async fn single_client_is_raced_against_a_second() {
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn missing_server_is_not_measured() {
-    let case = ["--change", "outside", "--double-sale", "annoying", "--have", "etcd"];
+    let case = ["--protect", "job", "--runs-twice", "wasted-work", "--backend", "etcd"];
     let closed = ["--etcd-endpoints", "http://127.0.0.1:1"];
     let (code, report) = read(&advise(&[&["--json"], &LOAD[..], &case, &closed].concat()).await);
     assert_eq!(code, 2, "{report:#}");
@@ -167,7 +166,7 @@ async fn missing_server_is_not_measured() {
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn summary_reports_the_test_of_its_advice() {
-    let output = measured(advise_command(&["--change", "counter"])).await;
+    let output = measured(advise_command(&["--protect", "stock-in-redis"])).await;
     let printed = text(&output.stdout);
     assert!(output.status.success() && printed.contains("Test: No oversell in "), "{printed}");
     assert!(printed.lines().count() <= 25, "{printed}");
@@ -179,7 +178,7 @@ async fn summary_reports_the_test_of_its_advice() {
 #[cfg(feature = "slow-tests")]
 async fn summary_omits_the_tests_of_other_strategies() {
     let _cpu = reserve(Share::Core).await;
-    let case = ["--change=counter", "--have=redis", "--failover=yes", "--details"];
+    let case = ["--protect=stock-in-redis", "--survive-failover=yes", "--details"];
     let printed = text(&measured(advise_command(&case)).await.stdout);
     assert!(printed.contains("\nTest: Not measured.\n"), "{printed}");
 }
@@ -190,7 +189,7 @@ async fn details_and_html_show_the_full_report() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("advice.html");
     let run = async |more: &[&str]| {
-        let mut command = advise_command(&[&["--change", "row"], more].concat());
+        let mut command = advise_command(&[&["--protect", "stock-in-postgres"], more].concat());
         command.env("PATH", "/nowhere");
         text(&output(command).await.stdout)
     };
@@ -219,8 +218,8 @@ async fn details_and_html_show_the_full_report() {
 
 #[tokio::test]
 async fn payment_is_never_made_under_a_lock() {
-    let case = "--change row --double-sale forbidden --processes many --buyers 200 --work 300ms \
-                --worst 3s --work-when before-sale --failover no --have redis,postgres";
+    let case = "--protect stock-in-postgres --between payment --processes many --concurrency 200 \
+                --work 300ms --worst 3s --backend redis,postgres";
     let mut command = advise_command(&case.split_whitespace().collect::<Vec<_>>());
     command.env("PATH", "/nowhere");
     let printed = text(&output(command).await.stdout).replace('\n', " ");
@@ -236,7 +235,7 @@ async fn concurrency_limit_gets_a_semaphore() {
     let (code, report) = read(&cases::advise("locklab advise --holders 5 --json").await);
     assert!(code == 0 && answer(&report).starts_with("Use a semaphore"), "{report:#}");
     assert_eq!(titles(&report)[1..], ["No strategy fits", "Strategies that do not fit"]);
-    let line = "locklab advise --holders 5 --have postgres --worst 1m";
+    let line = "locklab advise --holders 5 --backend postgres --worst 1m";
     let printed = text(&cases::advise(line).await.stdout);
     assert!(printed.contains("ARGV[1], 5, 120000\n"), "{printed}");
     assert!(printed.contains("This needs Redis") && printed.lines().count() <= 25, "{printed}");
@@ -257,11 +256,9 @@ fn invalid_flags_are_explained() {
     for flags in ["  --protect stock-in-mysql ", "  --protect booking ", "  --protect job "] {
         assert!(none.lines().any(|line| line.starts_with(flags)), "{flags}: {none}");
     }
-    let less = error_of(&["--change", "row", "--work", "2s", "--worst", "1s"]);
+    let less = error_of(&["--protect", "stock-in-postgres", "--work", "2s", "--worst", "1s"]);
     assert!(less.contains("--worst (1s) must be at least --work (2s)"), "{less}");
-    assert!(error_of(&["--local-work", "--work-when", "once"]).contains("cannot be used with"));
     assert!(error_of(&["--holders", "1"]).contains("a whole number from 2 to"));
-    assert!(error_of(&["--holders", "3", "--change", "row"]).contains("cannot be used with"));
-    assert!(error_of(&["--change", "mail"]).contains("outside"));
-    assert!(error_of(&["--have", "oracle"]).contains("zookeeper"));
+    assert!(error_of(&["--protect", "mail"]).contains("booking"));
+    assert!(error_of(&["--backend", "oracle"]).contains("zookeeper"));
 }

@@ -121,7 +121,7 @@ async fn multi_process_run_shares_load_and_hides_passwords() {
     let redis = Redis::start().await;
     let load = ["--lock", "mutex,fenced", "--retry", "jitter", "--processes", "2"];
     // Both processes are at work nearly all the time, and long enough that they meet.
-    let long = ["--delay", "10ms", "--duration", "2s"];
+    let long = ["--work", "10ms", "--duration", "2s"];
     let more = ["--runs", "1", "--redis-url", &redis.url()];
     let report = report(&[&load[..], &long, &more].concat()).await;
     for part in &list(&report, "parts")[..2] {

@@ -253,7 +253,7 @@ fn bad_values_and_combinations_name_the_fix() {
         ("--rate=100/s --concurrency=8", "cannot be combined"),
         ("--rate=100 --processes=2", "Remove --processes"),
         ("--rate=1,2 --work=1ms,2ms", "only one of --rate, --concurrency and --work"),
-        ("--concurrency=1,2 --delay=1ms,2ms", "only one of --rate, --concurrency and --work"),
+        ("--concurrency=1,2 --work=1ms,2ms", "only one of --rate, --concurrency and --work"),
         ("--wait=0", "above 0 and of at most 600s"),
         ("--wait=601s", "above 0 and of at most 600s"),
         ("--max-retries=-1", "from 0 to 100000"),

@@ -39,7 +39,7 @@ async fn commands(command: Command) -> (i32, Value) {
 async fn guarantees_hold_under_faults() {
     let _cpu = reserve(Share::Core).await;
     let locks = ["atomic", "optimistic", "postgres-row", "mysql-atomic", "safe-mysql"];
-    let mut nemesis = command(&["nemesis", "--json", "--for=1ms", "--seed=1", "--rate=60"]);
+    let mut nemesis = command(&["nemesis", "--json", "--duration=1ms", "--seed=1", "--rate=60"]);
     nemesis.args(["--lock", &locks.join(","), "--fault=locklabs-kill,postgres-sessions"]);
     let report = expect_report(nemesis).await;
     let answer = report["answer"].as_str().unwrap();
@@ -59,8 +59,13 @@ async fn guarantees_hold_under_faults() {
 #[cfg(feature = "slow-tests")]
 async fn control_is_caught_while_replies_are_lost() {
     let _cpu = reserve(Share::Core).await;
-    let flags =
-        ["--for=1ms", "--seed=1", "--buyers=8", "--lock=none,atomic", "--fault=redis-replies"];
+    let flags = [
+        "--duration=1ms",
+        "--seed=1",
+        "--concurrency=8",
+        "--lock=none,atomic",
+        "--fault=redis-replies",
+    ];
     let nemesis = command(&[&["nemesis", "--json"], &flags[..]].concat());
     let (code, report) = read(&output(nemesis).await);
     let part = &report["parts"][0];
@@ -78,7 +83,7 @@ async fn control_is_caught_while_replies_are_lost() {
 /// In which nothing happened, a run proves nothing.
 #[tokio::test]
 async fn run_without_faults_is_inconclusive() {
-    let flags = ["--for", "1ms", "--rate", "50", "--lock", "none,atomic"];
+    let flags = ["--duration", "1ms", "--rate", "50", "--lock", "none,atomic"];
     let (code, part) = nemesis(&flags).await;
     assert_ne!(code, 0, "{part:#}");
     let mut checks = part["checks"].as_array().unwrap().iter();
@@ -100,7 +105,8 @@ async fn uninstalled_servers_are_skipped() {
             symlink(candidate, folder.path().join(program)).unwrap();
         }
     }
-    let flags = ["--for", "1ms", "--rate", "50", "--lock", "atomic,etcd", "--fault=redis-scripts"];
+    let flags =
+        ["--duration", "1ms", "--rate", "50", "--lock", "atomic,etcd", "--fault=redis-scripts"];
     let mut command = command(&[&["nemesis", "--json"], &flags[..]].concat());
     command.env("PATH", folder.path());
     let (code, part) = commands(command).await;
@@ -121,7 +127,8 @@ async fn uninstalled_servers_are_skipped() {
 #[cfg(feature = "slow-tests")]
 async fn partial_results_are_reported_after_an_error() {
     // Long enough for the server to die during the run: progress is told every two seconds only.
-    let flags = ["--for", "60s", "--rate", "50", "--lock", "atomic", "--fault", "redis-clients"];
+    let flags =
+        ["--duration", "60s", "--rate", "50", "--lock", "atomic", "--fault", "redis-clients"];
     let mut command = command(&[&["nemesis", "--json"], &flags[..]].concat());
     let run = move || {
         let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
@@ -158,7 +165,7 @@ async fn sale_without_its_order_fails_the_run() {
     use crate::support::polling::until;
 
     let _cpu = reserve(Share::Core).await;
-    let flags = ["--for=10m", "--rate=50", "--lock=mysql-atomic", "--fault=redis-scripts"];
+    let flags = ["--duration=10m", "--rate=50", "--lock=mysql-atomic", "--fault=redis-scripts"];
     let mut command = command(&[&["nemesis", "--json"], &flags[..]].concat());
     let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
     let pid = child.id().try_into().unwrap();
@@ -204,7 +211,7 @@ fn binary_may_be_replaced_during_a_run() {
     let folder = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
     let program = folder.path().join("locklab");
     fs::hard_link(locklab(), &program).unwrap();
-    let flags = ["nemesis", "--json", "--for", "1ms", "--rate", "50", "--lock", "atomic"];
+    let flags = ["nemesis", "--json", "--duration", "1ms", "--rate", "50", "--lock", "atomic"];
     let mut command = command_of(program.to_str().unwrap(), &flags);
     let running = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
     fs::remove_file(&program).unwrap();

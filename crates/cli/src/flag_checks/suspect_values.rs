@@ -3,7 +3,7 @@
 use clap::Arg;
 
 use super::workload::Workload;
-use crate::{CompareArgs, RetryArgs, Scenario};
+use crate::Scenario;
 use locklab_locks::duration;
 
 /// In a list such as `50,500`, a rate is at most this many times the one before it.
@@ -37,7 +37,7 @@ pub(super) fn problem(flag: &Arg, run: &Workload<'_>) -> Option<String> {
                  two, write {one}/s,{other}"
             )
         }),
-        "work" | "delay" => split(&|_, _| false).map(decimal),
+        "work" => split(&|_, _| false).map(decimal),
         "latency" => {
             // An item without a name applies to the backends that no other item names.
             let is_idle = run.backends().all(|it| run.config.latency.names(it));
@@ -49,13 +49,13 @@ pub(super) fn problem(flag: &Arg, run: &Workload<'_>) -> Option<String> {
 
 /// A default `--base` or `--cap` has given way to the other by now.
 fn cap_below_base(run: &Workload<'_>) -> Option<String> {
-    let (Scenario::Retry(RetryArgs { base, cap, .. })
-    | Scenario::Compare(CompareArgs { base, cap, .. })) = run.scenario?
-    else {
-        return None;
+    let (base, cap) = match run.scenario? {
+        Scenario::Retry(args) => (args.base, args.cap),
+        Scenario::Compare(args) => (args.base(), args.cap),
+        _ => return None,
     };
     (cap < base).then(|| {
-        let base = duration::format(*base);
+        let base = duration::format(base);
         format!("is below --base ({base}), so no retry would wait that long. Raise or remove --cap")
     })
 }

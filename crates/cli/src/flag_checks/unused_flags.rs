@@ -215,7 +215,7 @@ fn of_own(id: &str, run: &Workload<'_>) -> Option<&'static str> {
             " without --ttl-edge, because Locklab kills the lock holder mid-work. Add that flag",
         ),
         ("retry" | "compare", "wait") if blocks => None,
-        ("retry" | "compare", "base" | "cap" | "max_retries" | "max-retries" | "wait") => {
+        ("retry" | "compare", "base" | "cap" | "max_retries" | "wait") => {
             let is_turned_off =
                 !run.may_retry() && run.may_run(|it| it.definition().uses_retry_policy());
             is_turned_off.then_some(" with --retry=none. Remove it, or choose another --retry")

@@ -3,9 +3,7 @@
 use clap::ArgMatches;
 use strum::VariantArray;
 
-use crate::{
-    Anomaly, Cli, Command, Config, Embed, FailoverPart, PartName, Scenario, scenarios::is_scenario,
-};
+use crate::{Anomaly, Config, Embed, FailoverPart, PartName, Scenario, scenarios::is_scenario};
 use locklab_locks::wait::RetryPolicy;
 use locklab_shop::strategy::{StrategyId, server::Backend};
 
@@ -25,16 +23,12 @@ impl<'a> Workload<'a> {
     pub fn new(
         command: &'a str,
         definition: &'a clap::Command,
-        cli: &'a Cli,
+        config: &'a Config,
+        scenario: Option<&'a Scenario>,
         matches: &'a ArgMatches,
     ) -> Self {
-        let config = &cli.config;
-        let scenario = match &cli.command {
-            Some(Command::Scenario(scenario)) => Some(scenario),
-            _ => None,
-        };
         let strategies = match scenario {
-            Some(Scenario::Oversell(args)) => args.strategies(config),
+            Some(Scenario::Oversell(args)) => args.strategies(),
             Some(Scenario::Leader(args)) => args.locks().collect(),
             Some(Scenario::RunAll(_)) => vec![StrategyId::None, StrategyId::Safe],
             Some(Scenario::Charge(_)) => {
@@ -42,7 +36,7 @@ impl<'a> Workload<'a> {
                     .map(Into::into)
                     .into()
             }
-            _ => config.named_strategies.clone(),
+            _ => matches.try_get_many("lock").into_iter().flatten().flatten().copied().collect(),
         };
         Self { command, definition, config, scenario, matches, strategies }
     }

@@ -15,7 +15,7 @@ use locklab_shop::strategy::{
 };
 
 /// Why an irreversible call needs an outbox, whichever lock protects it.
-pub const ONCE: &str = "No lock prevents a duplicate call, because a process can crash between the \
+const ONCE: &str = "No lock prevents a duplicate call, because a process can crash between the \
     call and the sale. Save the pending call atomically with the sale. Make the call afterwards, \
     with an idempotency key.";
 

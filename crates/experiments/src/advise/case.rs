@@ -5,9 +5,7 @@ use std::mem::discriminant;
 use serde::Serialize;
 use tokio::time::Duration;
 
-use locklab_cli::{
-    AdviseArgs, AdviseOptions, Change, DoubleSale, Failover, Spread, Target, WorkWhen,
-};
+use locklab_cli::{AdviseArgs, Conflict, DoubleSale, Failover, ProcessCount, Target};
 use locklab_shop::strategy::server::{Backend, Store};
 
 /// The permits of a concurrency limit, until the user gives a number.
@@ -21,7 +19,7 @@ pub struct Case {
     pub ttl: Duration,
     pub buyers: u32,
     pub double_sale: DoubleSale,
-    pub processes: Spread,
+    pub processes: ProcessCount,
     pub change: Change,
     pub work_when: WorkWhen,
     /// Whether the work between the read and the write makes no network calls.
@@ -37,13 +35,28 @@ pub struct Case {
     pub conflict: Conflict,
 }
 
-/// The rule that two rows can break together.
+/// What the code changes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Conflict {
-    Overlap,
-    SameValue,
-    OverLimit,
+pub enum Change {
+    /// A counter in Redis.
+    Counter,
+    /// A row in PostgreSQL or MySQL.
+    Row,
+    /// Whatever a job or an external API changes.
+    Outside,
+}
+
+/// When the work runs.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum WorkWhen {
+    #[default]
+    AfterSale,
+    /// Before the sale, and it can be undone.
+    BeforeSale,
+    /// Before the sale, and it cannot be undone.
+    Once,
 }
 
 /// An unanswered question gets the answer that assumes the least about the user's system.
@@ -55,7 +68,7 @@ impl Default for Case {
             ttl: Duration::from_secs(5),
             buyers: 20,
             double_sale: DoubleSale::Forbidden,
-            processes: Spread::Many,
+            processes: ProcessCount::Many,
             change: Change::Row,
             work_when: WorkWhen::default(),
             local_work: false,
@@ -71,8 +84,8 @@ impl Default for Case {
 
 impl Case {
     /// The case that these settings describe, without its [workload](super::workload::Workload).
-    pub fn new(args: &AdviseArgs, options: &AdviseOptions, settings: &[Setting]) -> Self {
-        let servers = backends(args, options);
+    pub fn new(args: &AdviseArgs, settings: &[Setting]) -> Self {
+        let servers = args.backend.iter().map(|it| it.backend()).collect();
         let mut case = Self { ttl: args.ttl, servers, ..Self::default() };
         settings.iter().for_each(|setting| setting.apply(&mut case));
         case
@@ -140,7 +153,7 @@ pub enum Setting {
     WorkWhen(WorkWhen),
     LocalWork,
     DoubleSale(DoubleSale),
-    Processes(Spread),
+    Processes(ProcessCount),
     Target(Target),
     Failover(Failover),
     /// Its value is a [figure](super::workload::Figure).
@@ -176,23 +189,13 @@ impl Setting {
     }
 }
 
-fn backends(args: &AdviseArgs, options: &AdviseOptions) -> Vec<Backend> {
-    options.backends.iter().chain(&args.have).flatten().map(|it| it.backend()).collect()
-}
-
 /// What the typed flags set. Of the backends, only the first. The other flags select
 /// [answers](super::questions::Answer).
-pub fn typed_settings(args: &AdviseArgs, options: &AdviseOptions) -> impl Iterator<Item = Setting> {
+pub fn typed_settings(args: &AdviseArgs) -> impl Iterator<Item = Setting> {
     let settings = [
-        args.change.map(Setting::Change),
-        backends(args, options).first().copied().map(Setting::Have),
-        args.work_when.map(Setting::WorkWhen),
-        options.local_work.then_some(Setting::LocalWork),
-        args.double_sale.map(Setting::DoubleSale),
+        args.backend.first().map(|it| Setting::Have(it.backend())),
         args.processes.map(Setting::Processes),
-        options.target.map(Setting::Target),
-        args.failover.map(Setting::Failover),
-        options.holders.map(|_| Setting::Holders),
+        args.holders.map(|_| Setting::Holders),
     ];
     settings.into_iter().flatten()
 }

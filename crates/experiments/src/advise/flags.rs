@@ -5,24 +5,25 @@ use super::{
     decision::Decision,
     questions::{Answer, RESOURCE},
 };
-use locklab_cli::{AdviseArgs, AdviseOptions};
+use locklab_cli::AdviseArgs;
 use locklab_shop::strategy::StrategyId;
 
 /// What all flags set, in the order in which it applies.
-pub fn given_settings(args: &AdviseArgs, options: &AdviseOptions) -> Vec<Setting> {
+pub fn given_settings(args: &AdviseArgs) -> Vec<Setting> {
     let questions = RESOURCE.with_follow_ups();
-    let answers = options.answers.iter().filter_map(|(flag, word)| {
-        let question = questions.iter().find(|question| question.flag == *flag)?;
+    let answers = args.answers().into_iter().filter_map(|(flag, word)| {
+        let question = questions.iter().find(|question| question.flag == flag)?;
         question.answers.iter().find(|answer| answer.word == word)
     });
     let settings = answers.flat_map(|answer| answer.settings).copied();
-    typed_settings(args, options).chain(settings).collect()
+    typed_settings(args).chain(settings).collect()
 }
 
 /// Rejects the flags of other kinds of resources, which the advice would silently ignore.
-pub fn validate(options: &AdviseOptions, resource: &Answer) -> Result<(), String> {
+pub fn validate(args: &AdviseArgs, resource: &Answer) -> Result<(), String> {
     let protect = RESOURCE.flag;
-    let named = options.answers.iter().find(|(flag, _)| *flag == protect).map(|(_, word)| word);
+    let answers = args.answers();
+    let named = answers.iter().find(|(flag, _)| *flag == protect).map(|(_, word)| word);
     if let Some(word) = named.filter(|word| *word != resource.word) {
         return Err(format!(
             "--holders does not apply to `--{protect} {word}`. Remove it, or use `--{protect} {}`",
@@ -30,7 +31,7 @@ pub fn validate(options: &AdviseOptions, resource: &Answer) -> Result<(), String
         ));
     }
     let asks = |answer: &Answer, flag: &str| answer.follow_ups().iter().any(|it| it.flag == flag);
-    let mut flags = options.answers.iter().map(|(flag, _)| *flag);
+    let mut flags = answers.iter().map(|(flag, _)| *flag);
     let Some(flag) = flags.find(|flag| *flag != protect && !asks(resource, flag)) else {
         return Ok(());
     };
@@ -45,11 +46,11 @@ pub fn validate(options: &AdviseOptions, resource: &Answer) -> Result<(), String
 
 /// Rejects a typed flag for a backend on which none of the `tested` strategies runs.
 pub fn require_use(
-    options: &AdviseOptions,
+    args: &AdviseArgs,
     tested: &[StrategyId],
     decision: &Decision,
 ) -> Result<(), String> {
-    let Some(flag) = options.lab_flags.iter().find(|it| !it.is_used_by(tested)) else {
+    let Some(flag) = args.lab_flags.iter().find(|it| !it.is_used_by(tested)) else {
         return Ok(());
     };
     let names = Vec::from_iter(tested.iter().map(|it| format!("`{}`", it.name())));

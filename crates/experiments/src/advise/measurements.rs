@@ -14,7 +14,7 @@ use crate::{
     harness::settings::Settings,
     pause,
 };
-use locklab_cli::Spread;
+use locklab_cli::ProcessCount;
 use locklab_locks::wait::RetryPolicy;
 use locklab_report::{CheckResult, Part};
 use locklab_shop::{
@@ -60,7 +60,7 @@ fn load(case: &Case) -> Load {
         cap: Duration::from_millis(100),
         wait: None,
         max_retries: None,
-        processes: if case.processes == Spread::Many { PROCESSES } else { 1 },
+        processes: if case.processes == ProcessCount::Many { PROCESSES } else { 1 },
     }
 }
 

@@ -22,7 +22,7 @@ use super::{
     workload::{Figure, Workload},
 };
 use crate::ScenarioError;
-use locklab_cli::{AdviseArgs, AdviseOptions};
+use locklab_cli::AdviseArgs;
 
 /// How long to wait for the SIGINT that a prompt raises on Ctrl-C.
 const SIGNAL_TIMEOUT: Duration = Duration::from_secs(5);
@@ -42,24 +42,23 @@ impl Drop for TerminalGuard {
 /// Decides from the flags. On a terminal, asks the open questions, until `stop`.
 pub async fn decide(
     args: &AdviseArgs,
-    options: &AdviseOptions,
     stop: &CancellationToken,
 ) -> Result<Decision, ScenarioError> {
     let workload = Workload {
         work: args.work,
         worst: args.worst,
-        buyers: options.concurrency.or(args.buyers),
-        holders: options.holders,
+        buyers: args.concurrency,
+        holders: args.holders,
     };
     workload.validate().map_err(ScenarioError::Usage)?;
-    let given = flags::given_settings(args, options);
-    let case = Case::new(args, options, &given);
+    let given = flags::given_settings(args);
+    let case = Case::new(args, &given);
     let validate = |decision: Decision| {
         let resource = decision.steps.first().map(|(_, answer)| *answer);
-        resource.map_or(Ok(()), |it| flags::validate(options, it)).map_err(ScenarioError::Usage)?;
+        resource.map_or(Ok(()), |it| flags::validate(args, it)).map_err(ScenarioError::Usage)?;
         Ok::<_, ScenarioError>(decision)
     };
-    let asks = !is_scripted(args) && io::stdin().is_terminal() && io::stderr().is_terminal();
+    let asks = io::stdin().is_terminal() && io::stderr().is_terminal();
     if RESOURCE.is_answered_by(&given) {
         let decision = validate(Decision::from_case(case.clone(), &workload))?;
         if !asks {
@@ -81,12 +80,6 @@ pub async fn decide(
         }
         Err(error) => Err(ScenarioError::Usage(format!("cannot read your answer: {error}"))),
     }
-}
-
-/// Whether these six flags are all given. Scripts rely on them to suppress every prompt.
-fn is_scripted(args: &AdviseArgs) -> bool {
-    let has_workload = args.work.is_some() && args.worst.is_some() && args.buyers.is_some();
-    has_workload && args.change.is_some() && args.double_sale.is_some() && args.processes.is_some()
 }
 
 /// Asks the questions that no flag answers and, if there were any, the figures. Blocks.

@@ -2,10 +2,10 @@
 //! `docs/choosing.md` has the same questions and answers.
 
 use super::{
-    case::{Case, Conflict, Setting},
+    case::{Case, Change, Setting, WorkWhen},
     workload::Figure,
 };
-use locklab_cli::{Change, DoubleSale, Failover, Spread, Target, WorkWhen};
+use locklab_cli::{Conflict, DoubleSale, Failover, ProcessCount, Target};
 use locklab_shop::strategy::server::{Backend, Store};
 
 /// A question about the use case.
@@ -337,10 +337,15 @@ const fn process_count_answers(many: Next, one: Next) -> [Answer; 2] {
         answer(
             "many",
             "Yes: workers, hosts or rolling deploys",
-            &[Setting::Processes(Spread::Many)],
+            &[Setting::Processes(ProcessCount::Many)],
             many,
         ),
-        answer("one", "No, not even during a deploy", &[Setting::Processes(Spread::One)], one),
+        answer(
+            "one",
+            "No, not even during a deploy",
+            &[Setting::Processes(ProcessCount::One)],
+            one,
+        ),
     ]
 }
 

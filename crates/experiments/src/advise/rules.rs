@@ -1,7 +1,10 @@
 //! The detailed report's verdict on each strategy: whether it fits a use case, and why.
 
-use super::{case::Case, decision::Decision};
-use locklab_cli::{Change, DoubleSale, Spread, Target};
+use super::{
+    case::{Case, Change},
+    decision::Decision,
+};
+use locklab_cli::{DoubleSale, ProcessCount, Target};
 use locklab_locks::{lease::renewal::HOLD_TTLS_MAX, step::Step};
 use locklab_shop::{
     registry::Definition,
@@ -63,11 +66,11 @@ fn assessment(case: &Case, row: &Definition) -> Fit {
     }
     if row.expected == Expected::ExactOnOneServer {
         return match case.processes {
-            Spread::Many => Err("Other processes ignore the mutex.".to_owned()),
-            Spread::One if case.is_job() && case.is_duplicate_harmful() => {
+            ProcessCount::Many => Err("Other processes ignore the mutex.".to_owned()),
+            ProcessCount::One if case.is_job() && case.is_duplicate_harmful() => {
                 Err("A retry after a crash repeats the job.".to_owned())
             }
-            Spread::One => Ok("It needs no server, and you run only one process.".to_owned()),
+            ProcessCount::One => Ok("It needs no server, and you run only one process.".to_owned()),
         };
     }
     if let Some(missing) = missing_backend(case, row) {
@@ -88,11 +91,12 @@ fn after_failover(case: &Case, row: &Definition, reason: String) -> Fit {
     if !case.must_survive_failover() || !is_in_redis && case.is_job() {
         return Ok(reason);
     }
-    let lost = "A Redis failover can lose the latest writes";
-    match (is_in_redis, case.double_sale) {
-        (true, DoubleSale::Forbidden) => Err(format!("{lost}, and no setting prevents that.")),
-        (true, _) => Ok(format!("{reason} {lost}, so reconcile afterwards.")),
-        (false, _) => Ok(format!("{reason} The database must replicate synchronously.")),
+    match is_in_redis {
+        true => {
+            Err("A Redis failover can lose the latest writes, and no setting prevents that."
+                .to_owned())
+        }
+        false => Ok(format!("{reason} The database must replicate synchronously.")),
     }
 }
 
@@ -165,10 +169,6 @@ fn with_lease(case: &Case, row: &Definition) -> Fit {
         _ if checks_tokens(case) => {
             Err(format!("{overlap}. Your case needs fencing tokens or a row lock."))
         }
-        DoubleSale::Costly if is_fixed => {
-            Err("A renewed lock costs the same, and does not expire mid-work.".to_owned())
-        }
-        DoubleSale::Costly => Ok(format!("Best effort. {overlap}, so reconcile afterwards.{cap}")),
         DoubleSale::Forbidden => Err(format!("{overlap}, and nothing rejects the stale write.")),
     }
 }

@@ -2,8 +2,8 @@
 
 use tokio::time::Duration;
 
-use super::case::{Case, flag_value, in_units};
-use locklab_cli::{WANTING_MAX, WorkWhen};
+use super::case::{Case, WorkWhen, flag_value, in_units};
+use locklab_cli::WANTING_MAX;
 use locklab_locks::duration::parse_with_unit;
 
 /// A figure that the user can give.

@@ -11,7 +11,7 @@ use rand_distr::{Distribution, LogNormal};
 use tokio::{task, time::Duration};
 
 use crate::ScenarioError;
-use locklab_cli::Config;
+use locklab_cli::{Config, HoldsFormat};
 use locklab_hold_times::{BYTES_MAX, HoldTimes, Options};
 use locklab_report::Table;
 
@@ -24,9 +24,13 @@ const WORK_MAX: u32 = 10;
 pub const STOPPED: &str = "interrupted before anything was measured";
 
 /// Reads the file of `--holds`. `-` is standard input.
-pub async fn load(config: &Config, path: &Path) -> Result<HoldTimes, ScenarioError> {
+pub async fn load(
+    config: &Config,
+    path: &Path,
+    format: &HoldsFormat,
+) -> Result<HoldTimes, ScenarioError> {
     let path = path.to_owned();
-    let format = config.holds_format.clone();
+    let format = format.clone();
     // Read on a blocking thread: the input may never end, and a signal must still stop the process.
     let read = task::spawn_blocking(move || {
         let column = format.column.as_deref();

@@ -7,7 +7,7 @@ use tokio::time::Duration;
 
 use super::load::Tail;
 use crate::{ScenarioError, choose_ttl::hold_times};
-use locklab_cli::Config;
+use locklab_cli::{Config, HoldsFormat};
 use locklab_hold_times::HoldTimes;
 use locklab_report::{counted, summary::short};
 use locklab_shop::measure::sample;
@@ -22,8 +22,12 @@ pub struct Holds {
 }
 
 impl Holds {
-    pub async fn read(config: &Config, path: &Path) -> Result<Self, ScenarioError> {
-        let times = hold_times::load(config, path).await?;
+    pub async fn read(
+        config: &Config,
+        path: &Path,
+        format: &HoldsFormat,
+    ) -> Result<Self, ScenarioError> {
+        let times = hold_times::load(config, path, format).await?;
         let too_long = Vec::from_iter(times.sorted.iter().filter(|it| **it > HOLD_MAX_MS));
         if let Some(&longest) = too_long.last() {
             return Err(ScenarioError::Usage(format!(

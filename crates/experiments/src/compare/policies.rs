@@ -4,7 +4,7 @@ use tokio::time::Duration;
 
 use super::load::{Cell, Load};
 use crate::Harness;
-use locklab_cli::{CompareArgs, Config, each_once};
+use locklab_cli::CompareArgs;
 use locklab_locks::{duration, wait::RetryPolicy};
 use locklab_shop::{
     product::Product,
@@ -16,26 +16,26 @@ const POLL: Duration = Duration::from_millis(100);
 
 /// The delay of `fixed` in a run that predicts an application, unless `--base` gives one. `None` if
 /// no strategy of the run polls.
-pub fn poll(args: &CompareArgs, config: &Config) -> Option<Duration> {
-    let options = &config.compare;
-    let polls = |lock: StrategyId| match options.has_retry {
-        true => args.retry.contains(&RetryPolicy::Fixed) && lock.definition().uses_retry_policy(),
-        false => is_redis_lock(lock),
+pub fn poll(args: &CompareArgs) -> Option<Duration> {
+    let polls = |lock: StrategyId| match &args.retry {
+        Some(policies) => {
+            policies.contains(&RetryPolicy::Fixed) && lock.definition().uses_retry_policy()
+        }
+        None => is_redis_lock(lock),
     };
-    let is_default = !options.rates.is_empty() && !options.has_base;
-    (is_default && config.strategies(&args.lock).into_iter().any(polls)).then(|| POLL.min(args.cap))
+    let is_default = !args.rate.is_empty() && args.base.is_none();
+    (is_default && args.lock.iter().copied().any(polls)).then(|| POLL.min(args.cap))
 }
 
 /// The policies of `--retry`. One is enough for a strategy that ignores them.
 pub fn listed(args: &CompareArgs, lock: StrategyId) -> Vec<RetryPolicy> {
     let count = if lock.definition().uses_retry_policy() { usize::MAX } else { 1 };
-    each_once(&args.retry).into_iter().take(count).collect()
+    args.policies().into_iter().take(count).collect()
 }
 
 /// The policy of a sweep without `--retry`: the way in which most clients of this lock wait.
-pub async fn usual(harness: &Harness, lock: StrategyId) -> RetryPolicy {
-    let options = &harness.config.compare;
-    if options.has_base || !options.rates.is_empty() && is_redis_lock(lock) {
+pub async fn usual(harness: &Harness, args: &CompareArgs, lock: StrategyId) -> RetryPolicy {
+    if args.base.is_some() || !args.rate.is_empty() && is_redis_lock(lock) {
         return RetryPolicy::Fixed;
     }
     let manager = harness.lab.shop().lock_manager_of(lock);

@@ -4,7 +4,7 @@ use tokio::time::Duration;
 
 use super::{holds::Holds, load::Load, policies};
 use crate::ScenarioError;
-use locklab_cli::{CompareArgs, CompareOptions, Config};
+use locklab_cli::{CompareArgs, Config};
 use locklab_locks::duration;
 use locklab_report::counted;
 use locklab_shop::measure::clock::millis;
@@ -98,41 +98,41 @@ pub async fn read(
     args: &CompareArgs,
     config: &Config,
 ) -> Result<(Load, Option<Sweep>), ScenarioError> {
-    let options = &config.compare;
-    let CompareOptions { rates, concurrencies, works, .. } = options;
-    check_flags(args, options)?;
-    let holds = match &options.holds {
-        Some(path) => Some(Holds::read(config, path).await?),
+    let CompareArgs { rate: rates, concurrency: concurrencies, work: works, .. } = args;
+    check_flags(args)?;
+    let holds = match &args.holds {
+        Some(path) => Some(Holds::read(config, path, &args.holds_format).await?),
         None => None,
     };
     let load = Load {
-        buyers: args.concurrency,
+        buyers: args.clients(),
         rate: rates.first().copied(),
-        products: options.products.unwrap_or(1),
-        duration: args.duration,
-        work: holds.as_ref().map_or(args.delay, Holds::mean),
+        products: args.products,
+        duration: args.duration.unwrap_or_default(),
+        work: holds.as_ref().map_or(works[0], Holds::mean),
         tail: holds.as_ref().map(Holds::tail),
         ttl: args.ttl,
-        base: args.base,
-        poll: policies::poll(args, config),
+        base: args.base(),
+        poll: policies::poll(args),
         cap: args.cap,
-        wait: options.wait,
-        max_retries: options.max_retries,
+        wait: args.wait,
+        max_retries: args.max_retries,
         processes: args.processes,
     };
+    if !args.is_sweep() {
+        return Ok((load, None));
+    }
     let (axis, mut loads): (Axis, Vec<Load>) = if works.len() > 1 {
         (Axis::Work, works.iter().map(|&work| Load { work, ..load }).collect())
     } else if concurrencies.len() > 1 {
         (Axis::Concurrency, concurrencies.iter().map(|&buyers| Load { buyers, ..load }).collect())
-    } else if !rates.is_empty() {
-        (Axis::Rate, rates.iter().map(|&rate| Load { rate: Some(rate), ..load }).collect())
     } else {
-        return Ok((load, None));
+        (Axis::Rate, rates.iter().map(|&rate| Load { rate: Some(rate), ..load }).collect())
     };
     loads.sort_by(|one, other| axis.value(one).total_cmp(&axis.value(other)));
     loads.dedup();
     for load in &mut loads {
-        if !options.has_duration {
+        if args.duration.is_none() {
             load.duration = default_duration(load, args.runs);
         }
         check_arrivals(load)?;
@@ -140,22 +140,22 @@ pub async fn read(
     Ok((loads[loads.len() - 1], Some(Sweep { axis, loads, holds })))
 }
 
-fn check_flags(args: &CompareArgs, options: &CompareOptions) -> Result<(), String> {
-    let CompareOptions { rates, concurrencies, works, .. } = options;
+fn check_flags(args: &CompareArgs) -> Result<(), String> {
+    let CompareArgs { rate: rates, concurrency: concurrencies, work: works, .. } = args;
     let is_open = !rates.is_empty();
-    let closed_max = CompareOptions::CLOSED_DURATION_MAX;
+    let closed_max = CompareArgs::CLOSED_DURATION_MAX;
     let problem = if is_open && !concurrencies.is_empty() {
         "--rate and --concurrency cannot be combined. Use --rate for clients that arrive at random \
          times, or --concurrency for clients that purchase in a loop"
     } else if is_open && args.processes > 1 {
         "--rate does not support --processes, because one process sends all arrivals. Remove \
          --processes, or use --concurrency instead of --rate"
-    } else if !is_open && options.holds.is_some() {
+    } else if !is_open && args.holds.is_some() {
         "--holds needs --rate. Add the purchases per second, such as --rate=100, or use --work for \
          clients that purchase in a loop"
     } else if works.len() > 1 && rates.len() + concurrencies.len() > 1 {
         "only one of --rate, --concurrency and --work can be a list. Give the others one value"
-    } else if !is_open && args.duration > closed_max {
+    } else if !is_open && args.duration > Some(closed_max) {
         return Err(format!("--duration can be at most {closed_max:?} without --rate"));
     } else {
         return Ok(());

@@ -16,7 +16,7 @@ use crate::{
         two_buyers::TwoBuyerRun,
     },
 };
-use locklab_cli::{Config, How};
+use locklab_cli::{Config, FailureMode};
 use locklab_locks::step::Step;
 use locklab_report::Part;
 use locklab_shop::strategy::StrategyId;
@@ -52,7 +52,7 @@ async fn run_buyers(context: &Context<'_>, lock: StrategyId) -> Result<TwoBuyerR
     let old = leader(&nodes, backend).await?;
     let names = [1, 2, 3].map(|number| format!("{} {number}", <&str>::from(backend)));
     let mut roles = PrimaryTimeline::new(&names.each_ref().map(String::as_str), old);
-    nodes[old].take_down(How::Kill).await?;
+    nodes[old].take_down(FailureMode::Kill).await?;
     roles.end(old);
     roles.mark(old, KILLED);
     roles.begin(leader(&nodes, backend).await?);

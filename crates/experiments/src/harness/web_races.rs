@@ -3,14 +3,13 @@
 
 use std::sync::Arc;
 
-use clap::{ArgMatches, Command, CommandFactory, FromArgMatches, Subcommand};
 use futures_util::future::LocalBoxFuture;
 use tokio::time::{self, Duration};
 use tokio_util::sync::CancellationToken;
 
 use super::progress::ProgressHandle;
 use crate::{RunContext, ScenarioError, crash, deadlock, oversell, pause, pitfalls};
-use locklab_cli::{Config, PitfallsArgs, Scenario, with_added_strategies};
+use locklab_cli::{Config, Scenario};
 use locklab_lab::Lab;
 use locklab_report::Report;
 
@@ -38,17 +37,16 @@ pub fn run_on_lab<'a>(
     shutdown: &'a CancellationToken,
 ) -> LocalBoxFuture<'a, Result<Report, ScenarioError>> {
     Box::pin(async move {
-        let matches = parse(command).map_err(|error| error.to_string())?;
+        let scenario = Scenario::parse(&[command, &["--quiet".to_owned()]].concat())?;
         let reason = || match shutdown.is_cancelled() {
             true => "the server is shutting down".to_owned(),
             false => format!("races are limited to {} s", RACE_TIMEOUT.as_secs()),
         };
         let mut config = config.clone();
-        config.read_strategies(&matches);
         let stop = shutdown.child_token();
         config.stop = stop.clone();
         let context = RunContext { config, host: Some((Arc::clone(lab), watched.clone())) };
-        let run = run_scenario(&context, &matches);
+        let run = run_scenario(&context, &scenario);
         tokio::pin!(run);
         let timed_out = async {
             time::timeout(RACE_TIMEOUT, stop.cancelled()).await.ok();
@@ -70,18 +68,9 @@ pub fn run_on_lab<'a>(
     })
 }
 
-fn parse(command: &[String]) -> Result<ArgMatches, clap::Error> {
-    let scenarios = Scenario::augment_subcommands(Command::new("locklab").no_binary_name(true));
-    let scenarios = with_added_strategies(scenarios.subcommand(PitfallsArgs::command()));
-    scenarios.try_get_matches_from(command.iter().map(String::as_str).chain(["--quiet"]))
-}
-
-async fn run_scenario(context: &RunContext, matches: &ArgMatches) -> Result<Report, ScenarioError> {
-    if let Some(flags) = matches.subcommand_matches(PitfallsArgs::NAME) {
-        let args = PitfallsArgs::from_arg_matches(flags).map_err(|error| error.to_string())?;
-        return pitfalls::run(context, &args).await;
-    }
-    match &Scenario::from_arg_matches(matches).map_err(|error| error.to_string())? {
+async fn run_scenario(context: &RunContext, scenario: &Scenario) -> Result<Report, ScenarioError> {
+    match scenario {
+        Scenario::Pitfalls(args) => pitfalls::run(context, args).await,
         Scenario::Oversell(args) => oversell::run(context, args).await,
         Scenario::Crash(args) => crash::run(context, args).await,
         Scenario::Pause(args) => pause::run(context, args).await,

@@ -5,7 +5,7 @@ use rand::{RngExt, SeedableRng, rngs::SmallRng, seq::SliceRandom};
 use tokio::time::Duration;
 
 use crate::harness::faults::proxy::LinkMode;
-use locklab_cli::{FaultName, How};
+use locklab_cli::{FailureMode, FaultName};
 use locklab_shop::{
     registry::Definition,
     strategy::{Expected, server::Backend},
@@ -30,7 +30,7 @@ pub struct FaultEffect {
 #[derive(Debug, Clone, Copy)]
 pub enum FaultAction {
     /// This many nodes are paused, killed or partitioned, and then recover.
-    TakeDown(usize, How),
+    TakeDown(usize, FailureMode),
     /// The proxies of all its nodes switch to this mode.
     Pass(LinkMode),
     /// Redis pauses its clients.
@@ -81,16 +81,18 @@ impl FaultEffect {
         match name {
             FaultName::LocklabStop => Self {
                 voided_guarantees: LEASE_OR_CONNECTION_BASED,
-                ..effect(None, FaultAction::TakeDown(1, How::Stop))
+                ..effect(None, FaultAction::TakeDown(1, FailureMode::Stop))
             },
-            FaultName::LocklabKill => effect(None, FaultAction::TakeDown(1, How::Kill)),
-            FaultName::LocklabsKill => effect(None, FaultAction::TakeDown(usize::MAX, How::Kill)),
-            FaultName::RedisStop => late(FaultAction::TakeDown(1, How::Stop)),
-            FaultName::RedisCut => late(FaultAction::TakeDown(1, How::Cut)),
+            FaultName::LocklabKill => effect(None, FaultAction::TakeDown(1, FailureMode::Kill)),
+            FaultName::LocklabsKill => {
+                effect(None, FaultAction::TakeDown(usize::MAX, FailureMode::Kill))
+            }
+            FaultName::RedisStop => late(FaultAction::TakeDown(1, FailureMode::Stop)),
+            FaultName::RedisCut => late(FaultAction::TakeDown(1, FailureMode::Cut)),
             FaultName::RedisReplies => redis(FaultAction::Pass(LinkMode::Requests)),
             FaultName::RedisLoss => late(FaultAction::Pass(LinkMode::Lossy)),
             FaultName::RedisKill => {
-                Self { loses_data: true, ..redis(FaultAction::TakeDown(1, How::Kill)) }
+                Self { loses_data: true, ..redis(FaultAction::TakeDown(1, FailureMode::Kill)) }
             }
             FaultName::RedisClients => {
                 redis(FaultAction::Command(&["CLIENT", "KILL", "TYPE", "normal"], &[]))
@@ -119,17 +121,19 @@ impl FaultEffect {
                 Self { loses_confirmed_writes: true, ..late(FaultAction::FailOver) }
             }
             FaultName::RedlockKill => {
-                effect(Some(Backend::Redlock), FaultAction::TakeDown(2, How::Kill))
+                effect(Some(Backend::Redlock), FaultAction::TakeDown(2, FailureMode::Kill))
             }
             FaultName::RedlockCut => {
-                effect(Some(Backend::Redlock), FaultAction::TakeDown(3, How::Cut))
+                effect(Some(Backend::Redlock), FaultAction::TakeDown(3, FailureMode::Cut))
             }
-            FaultName::EtcdStop => effect(Some(Backend::Etcd), FaultAction::TakeDown(1, How::Stop)),
+            FaultName::EtcdStop => {
+                effect(Some(Backend::Etcd), FaultAction::TakeDown(1, FailureMode::Stop))
+            }
             FaultName::EtcdCut => effect(Some(Backend::Etcd), FaultAction::Pass(LinkMode::Nothing)),
             FaultName::EtcdLoss => effect(Some(Backend::Etcd), FaultAction::Pass(LinkMode::Lossy)),
             FaultName::EtcdFull => effect(Some(Backend::Etcd), FaultAction::Alarm),
             FaultName::ZookeeperStop => {
-                effect(Some(Backend::ZooKeeper), FaultAction::TakeDown(1, How::Stop))
+                effect(Some(Backend::ZooKeeper), FaultAction::TakeDown(1, FailureMode::Stop))
             }
             FaultName::ZookeeperCut => {
                 effect(Some(Backend::ZooKeeper), FaultAction::Pass(LinkMode::Nothing))
@@ -138,18 +142,22 @@ impl FaultEffect {
                 effect(Some(Backend::ZooKeeper), FaultAction::Pass(LinkMode::Lossy))
             }
             FaultName::PostgresStop => {
-                database(Backend::Postgres, FaultAction::TakeDown(1, How::Stop))
+                database(Backend::Postgres, FaultAction::TakeDown(1, FailureMode::Stop))
             }
             FaultName::PostgresCut => {
-                database(Backend::Postgres, FaultAction::TakeDown(1, How::Cut))
+                database(Backend::Postgres, FaultAction::TakeDown(1, FailureMode::Cut))
             }
             FaultName::PostgresLoss => {
                 database(Backend::Postgres, FaultAction::Pass(LinkMode::Lossy))
             }
             FaultName::PostgresSessions => database(Backend::Postgres, FaultAction::EndSessions),
             FaultName::PostgresCrash => database(Backend::Postgres, FaultAction::Crash),
-            FaultName::MysqlStop => database(Backend::MySql, FaultAction::TakeDown(1, How::Stop)),
-            FaultName::MysqlCut => database(Backend::MySql, FaultAction::TakeDown(1, How::Cut)),
+            FaultName::MysqlStop => {
+                database(Backend::MySql, FaultAction::TakeDown(1, FailureMode::Stop))
+            }
+            FaultName::MysqlCut => {
+                database(Backend::MySql, FaultAction::TakeDown(1, FailureMode::Cut))
+            }
             FaultName::MysqlLoss => database(Backend::MySql, FaultAction::Pass(LinkMode::Lossy)),
             FaultName::MysqlSessions => database(Backend::MySql, FaultAction::EndSessions),
         }

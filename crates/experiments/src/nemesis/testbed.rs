@@ -25,7 +25,7 @@ use crate::{
     partition::testbed::{NODE_TIMEOUT, NODES},
     poll,
 };
-use locklab_cli::{Config, FaultName, How};
+use locklab_cli::{Config, FailureMode, FaultName};
 use locklab_embedded::{
     Embedded,
     fake_clock::{self, Clock},
@@ -260,7 +260,7 @@ impl Testbed {
         deadline: Instant,
     ) -> Result<(), ScenarioError> {
         let (max, signal) = match action {
-            FaultAction::TakeDown(max, How::Stop) => (max, Signal::SIGSTOP),
+            FaultAction::TakeDown(max, FailureMode::Stop) => (max, Signal::SIGSTOP),
             FaultAction::TakeDown(max, _) => (max, Signal::SIGKILL),
             _ => return Ok(()),
         };

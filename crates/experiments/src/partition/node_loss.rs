@@ -13,7 +13,7 @@ use super::{
     workload::{Attempt, Clients, sold},
 };
 use crate::{FinalState, Progress, ScenarioError, StallMonitor, harness::schedule::Schedule};
-use locklab_cli::How;
+use locklab_cli::FailureMode;
 use locklab_locks::{
     lock::Votes,
     wait::{RetryOptions, RetryPolicy},
@@ -42,7 +42,7 @@ struct Outage {
 pub async fn minority(
     context: &Context<'_>,
     testbed: &mut Testbed,
-    how: How,
+    how: FailureMode,
     part: &mut Part,
 ) -> Result<(), ScenarioError> {
     let progress = Progress::spinner(format!("Selling with {MINORITY} of 5 nodes {}", state(how)));
@@ -74,7 +74,7 @@ pub async fn minority(
 pub async fn majority(
     context: &Context<'_>,
     testbed: &mut Testbed,
-    how: How,
+    how: FailureMode,
     part: &mut Part,
 ) -> Result<(), ScenarioError> {
     let delay = context.args.restart_delay;
@@ -90,7 +90,7 @@ pub async fn majority(
     let ms = millis(observed.recovery);
     let name = format!("time to first sale after {} nodes recover", state(how));
     part.measure(name, "ms", vec![ms]);
-    if how == How::Kill {
+    if how == FailureMode::Kill {
         let claim = format!("restarted nodes do not vote for {} ms", delay.as_millis());
         let text = format!("the first sale came after {ms:.0} ms");
         part.check(claim, text, observed.recovery >= delay);
@@ -106,7 +106,7 @@ pub async fn majority(
 async fn run_outage(
     context: &Context<'_>,
     testbed: &mut Testbed,
-    how: How,
+    how: FailureMode,
     unavailable: usize,
     part: &mut Part,
 ) -> Result<Outage, ScenarioError> {
@@ -154,19 +154,19 @@ pub fn outcomes(attempts: &[Attempt]) -> String {
 }
 
 /// The state of the failed nodes, for reports.
-pub fn state(how: How) -> &'static str {
+pub fn state(how: FailureMode) -> &'static str {
     match how {
-        How::Stop => "paused",
-        How::Kill => "killed",
-        How::Cut => "partitioned",
+        FailureMode::Stop => "paused",
+        FailureMode::Kill => "killed",
+        FailureMode::Cut => "partitioned",
     }
 }
 
 /// The value of `how` in JSON evidence, which must stay stable.
-pub fn past(how: How) -> &'static str {
+pub fn past(how: FailureMode) -> &'static str {
     match how {
-        How::Stop => "stopped",
-        How::Kill => "killed",
-        How::Cut => "cut off",
+        FailureMode::Stop => "stopped",
+        FailureMode::Kill => "killed",
+        FailureMode::Cut => "cut off",
     }
 }

@@ -17,7 +17,7 @@ use crate::{
     harness::faults::faulty_server::{Node, SERVERS, ensemble, leader},
     poll, record_versions, until,
 };
-use locklab_cli::How;
+use locklab_cli::FailureMode;
 use locklab_lab::Lab;
 use locklab_locks::wait::{RetryOptions, RetryPolicy};
 use locklab_report::Part;
@@ -40,15 +40,15 @@ enum Target {
 
 impl Target {
     /// The name for reports.
-    fn label(self, how: How) -> &'static str {
+    fn label(self, how: FailureMode) -> &'static str {
         if self == Self::Connected { "the connected server" } else { self.name(how) }
     }
 
     /// The value of `who` in JSON evidence, which must stay stable.
-    fn name(self, how: How) -> &'static str {
+    fn name(self, how: FailureMode) -> &'static str {
         match self {
             // Cut-off servers still reach each other, so all of them must be cut off from Locklab.
-            Self::Majority if how == How::Cut => "every server",
+            Self::Majority if how == FailureMode::Cut => "every server",
             Self::Connected => "the server that is used",
             Self::Leader => "the leader",
             Self::Majority => "a majority",
@@ -76,8 +76,10 @@ pub async fn unavailable(
     for how in &context.args.hows {
         // Killed servers stay down, so the leader is killed in a new ensemble.
         let rounds: &[&[Target]] = match how {
-            How::Kill => &[&[Target::Connected, Target::Majority], &[Target::Leader]],
-            How::Stop | How::Cut => &[&[Target::Connected, Target::Leader, Target::Majority]],
+            FailureMode::Kill => &[&[Target::Connected, Target::Majority], &[Target::Leader]],
+            FailureMode::Stop | FailureMode::Cut => {
+                &[&[Target::Connected, Target::Leader, Target::Majority]]
+            }
         };
         for round in rounds {
             let mut ensemble = Ensemble::open(context, lock).await?;
@@ -115,12 +117,12 @@ impl Ensemble {
     }
 
     /// The indices of the targeted servers, among those still alive.
-    async fn find(&self, target: Target, how: How) -> Result<Vec<usize>, ScenarioError> {
+    async fn find(&self, target: Target, how: FailureMode) -> Result<Vec<usize>, ScenarioError> {
         let is_living = |at: &usize| self.servers[*at].server().is_ok();
         let mut living: Vec<usize> = (0..SERVERS).filter(is_living).collect();
         let found = match target {
             Target::Majority => {
-                if how != How::Cut {
+                if how != FailureMode::Cut {
                     // The remaining server has no quorum.
                     living.pop();
                 }
@@ -143,7 +145,7 @@ impl Ensemble {
         &mut self,
         context: &Context<'_>,
         target: Target,
-        how: How,
+        how: FailureMode,
         part: &mut Part,
     ) -> Result<(), ScenarioError> {
         let args = context.args;
@@ -172,7 +174,7 @@ impl Ensemble {
             let attempts = clients.attempts_since(failed_at).await?;
             let claim = format!("control: when {what}, nothing is sold");
             part.check(claim, outcomes(&attempts), sold(&attempts).count() == 0);
-            if how == How::Kill {
+            if how == FailureMode::Kill {
                 return Ok(());
             }
         } else {

@@ -17,7 +17,7 @@ use crate::{
         two_buyers::{self, BASE, FirstBuyer, TwoBuyerRun},
     },
 };
-use locklab_cli::How;
+use locklab_cli::FailureMode;
 use locklab_embedded::fake_clock::Clock;
 use locklab_locks::{lock::Votes, step::Step};
 use locklab_report::Part;
@@ -148,7 +148,7 @@ async fn run_buyers(
         // Wait until the nodes are marked down, so that they are sent nothing that could arrive
         // later.
         for node in PARTITIONED_NODES {
-            testbed.nodes[node].take_down(How::Cut).await?;
+            testbed.nodes[node].take_down(FailureMode::Cut).await?;
         }
         for node in PARTITIONED_NODES {
             testbed.until_node_state(node, false).await?;
@@ -167,15 +167,15 @@ async fn run_buyers(
     match fault {
         Fault::Nothing => {}
         Fault::NodeCrashes => {
-            testbed.nodes[THIRD].take_down(How::Kill).await?;
-            testbed.nodes[THIRD].recover(How::Kill).await?;
+            testbed.nodes[THIRD].take_down(FailureMode::Kill).await?;
+            testbed.nodes[THIRD].recover(FailureMode::Kill).await?;
         }
         Fault::NodeClockJump => step(testbed.nodes[THIRD].clock.as_mut(), ttl)?,
         Fault::StoreClockJump => step(testbed.stock.clock.as_mut(), ttl)?,
     }
     if has_nodes {
         for node in PARTITIONED_NODES {
-            testbed.nodes[node].recover(How::Cut).await?;
+            testbed.nodes[node].recover(FailureMode::Cut).await?;
         }
         for node in [THIRD].into_iter().chain(PARTITIONED_NODES) {
             testbed.until_node_state(node, true).await?;

@@ -9,7 +9,7 @@ use crate::{
     harness::faults::{faulty_server::Node, netns::Namespace},
     until,
 };
-use locklab_cli::{Config, Embed, Via};
+use locklab_cli::{Config, Embed, PartitionMethod};
 use locklab_embedded::fake_clock::Clock;
 use locklab_lab::Lab;
 use locklab_shop::strategy::server::Backend;
@@ -48,7 +48,7 @@ impl Testbed {
     /// Starts all servers, and waits until they are ready. Nodes are cut off `via` this.
     pub async fn open(
         config: &Config,
-        via: Via,
+        via: PartitionMethod,
         options: TestbedOptions,
     ) -> Result<Self, ScenarioError> {
         let stock = Node::start(None, options.clocks.then(Clock::new).transpose()?).await?;
@@ -115,14 +115,16 @@ pub fn is_node_up(lab: &Lab, node: usize) -> bool {
 }
 
 /// A network namespace for each node; or none, and why nodes get proxies instead.
-async fn links(via: Via) -> Result<(Vec<Option<Namespace>>, Option<String>), ScenarioError> {
+async fn links(
+    via: PartitionMethod,
+) -> Result<(Vec<Option<Namespace>>, Option<String>), ScenarioError> {
     let proxies = || (0..NODES).map(|_| None).collect();
-    if via == Via::Proxy {
+    if via == PartitionMethod::Proxy {
         return Ok((proxies(), Some("disabled by --via proxy".to_owned())));
     }
     match try_join_all((0..NODES).map(|_| Namespace::open())).await {
         Ok(namespaces) => Ok((namespaces.into_iter().map(Some).collect(), None)),
-        Err(error) if via == Via::Auto => Ok((proxies(), Some(error.to_string()))),
+        Err(error) if via == PartitionMethod::Auto => Ok((proxies(), Some(error.to_string()))),
         Err(error) => Err(error.into()),
     }
 }

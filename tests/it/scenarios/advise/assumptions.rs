@@ -34,8 +34,8 @@ async fn every_missing_flag_is_named() {
 
 #[tokio::test]
 async fn work_without_its_place_is_not_dropped() {
-    for stock in ["row --have postgres", "row --have mysql", "counter", "counter --failover yes"] {
-        let line = format!("locklab advise --change {stock} --work 300ms");
+    for stock in ["postgres", "mysql", "redis", "redis --survive-failover yes"] {
+        let line = format!("locklab advise --protect stock-in-{stock} --work 300ms");
         let (_, report) = read(&cases::advise(&format!("{line} --json")).await);
         for shown in [assumed(&line).await, report["answer"].to_string()] {
             assert!(shown.contains("Your 300 ms of work runs after the sale"), "{line}: {shown}");

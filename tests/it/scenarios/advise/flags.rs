@@ -1,11 +1,11 @@
-//! `locklab advise` has one flag per question, in its words. The former flags still work.
+//! `locklab advise` has one flag per question, in its words.
 
 use std::collections::BTreeSet;
 
 use clap::Arg;
 
 use super::cases;
-use crate::support::binary::{text, usage_error};
+use crate::support::binary::usage_error;
 
 #[test]
 fn help_shows_one_flag_per_question() {
@@ -37,48 +37,13 @@ fn help_shows_one_flag_per_question() {
     assert_eq!(shown.iter().filter_map(|it| it.get_long()).collect::<BTreeSet<_>>(), expected);
 }
 
-#[tokio::test]
-async fn former_flags_give_the_same_advice() {
-    let stock = "--protect stock-in-postgres --between";
-    let job = "--protect job --runs-twice";
-    for (former, current) in [
-        ("--change row --have postgres --work-when after-sale", format!("{stock} nothing")),
-        ("--change row --have postgres --work-when once", format!("{stock} irreversible-call")),
-        ("--change row --have postgres --local-work", format!("{stock} own-logic")),
-        (
-            "--change row --have mysql --work-when before-sale --buyers 7",
-            "--protect stock-in-mysql --between payment --concurrency 7".to_owned(),
-        ),
-        (
-            "--change counter --have redis --failover yes",
-            "--protect stock-in-redis --survive-failover yes".to_owned(),
-        ),
-        (
-            "--change outside --double-sale forbidden --target storage --have mysql,redis",
-            format!("{job} damage --writes-to storage --backend mysql,redis"),
-        ),
-        (
-            "--change job --double-sale annoying --have etcd",
-            format!("{job} wasted-work --backend etcd"),
-        ),
-        ("--holders 4", "--protect n-at-once --holders 4".to_owned()),
-    ] {
-        let printed = async |flags: &str| {
-            text(&cases::advise(&format!("locklab advise {flags}")).await.stdout)
-        };
-        let advice = printed(former).await;
-        assert!(advice.contains("Your case: "), "{former}: {advice}");
-        assert_eq!(printed(&current).await, advice, "{current}");
-    }
-}
-
 /// No answer is dropped silently.
 #[test]
 fn contradicting_flags_are_rejected() {
     for (flags, expected) in [
         ("--protect job --between payment", "--between does not apply to `--protect job`"),
         ("--protect job --between payment", "use `--protect stock-in-postgres` or `--protect"),
-        ("--change row --runs-twice damage", "Remove it, or use `--protect job`"),
+        ("--protect booking --runs-twice damage", "Remove it, or use `--protect job`"),
         ("--protect booking --writes-to api", "--writes-to does not apply"),
         ("--protect stock-in-redis --database mysql", "or use `--protect booking`"),
         ("--protect stock-in-mysql --survive-failover yes", "or use `--protect stock-in-redis`"),
@@ -86,10 +51,6 @@ fn contradicting_flags_are_rejected() {
         ("--protect booking --holders 3", "--holders does not apply to `--protect booking`"),
         ("--between payment", "Say what you need to protect"),
         ("--protect bookings", "did you mean 'booking'?"),
-        ("--protect job --change row", "cannot be used with"),
-        ("--between payment --local-work", "cannot be used with"),
-        ("--backend redis --have etcd", "cannot be used with"),
-        ("--concurrency 2 --buyers 3", "cannot be used with"),
     ] {
         let arguments: Vec<&str> = ["advise"].into_iter().chain(flags.split(' ')).collect();
         let error = usage_error(&arguments);

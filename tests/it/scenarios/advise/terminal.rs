@@ -96,7 +96,7 @@ async fn every_interrupted_prompt_restores_the_terminal() {
     for (flags, keys, question) in [
         ("", "", "What do you need"),
         (
-            "--work-when=once",
+            "--between=irreversible-call",
             "
 ",
             "Answer [300ms]",
@@ -129,7 +129,7 @@ async fn every_interrupted_prompt_restores_the_terminal() {
 /// Each question is written once, so a narrow terminal shows no leftover copies.
 #[tokio::test]
 async fn dialogue_has_defaults_and_explains_invalid_answers() {
-    let mut terminal = Terminal::run(40, &["advise", "--work-when=before-sale"]);
+    let mut terminal = Terminal::run(40, &["advise", "--between=payment"]);
     terminal.answer("Stock in MySQL", "\r").await;
     terminal.answer("Answer [300ms]", "\r").await;
     terminal.answer("Answer [20]", "many\r").await;
@@ -146,7 +146,7 @@ async fn dialogue_has_defaults_and_explains_invalid_answers() {
 #[tokio::test]
 async fn numbers_reach_every_leaf() {
     for decision in cases::all() {
-        let figures = ["--work=5ms", "--worst=1s", "--buyers=2"];
+        let figures = ["--work=5ms", "--worst=1s", "--concurrency=2"];
         let mut terminal = Terminal::run(200, &[&["advise"][..], &figures].concat());
         for (question, answer) in &decision.steps {
             let index = question.answers.iter().position(|it| it.value == answer.value).unwrap();
@@ -163,7 +163,7 @@ async fn numbers_reach_every_leaf() {
 
 #[tokio::test]
 async fn menu_rejects_other_text_and_accepts_arrow_keys() {
-    let mut terminal = Terminal::run(80, &["advise", "--change=row"]);
+    let mut terminal = Terminal::run(80, &["advise", "--protect=stock-in-postgres"]);
     let mut prompt = "1. Nothing".to_owned();
     for typed in ["0", "5", "12", "ok"] {
         terminal.answer(&prompt, &format!("{typed}\r")).await;
@@ -178,10 +178,8 @@ async fn menu_rejects_other_text_and_accepts_arrow_keys() {
 
 #[tokio::test]
 async fn flags_that_answer_every_question_skip_the_dialogue() {
-    let six = "--change=row --work=1ms --worst=1ms --buyers=2 --double-sale=costly --processes=one";
     for flags in [
-        six,
-        "--change=row --work-when=before-sale",
+        "--protect=stock-in-postgres --between=payment",
         "--protect=job --runs-twice=damage --writes-to=database",
     ] {
         let arguments: Vec<_> = ["advise"].into_iter().chain(flags.split(' ')).collect();

@@ -229,6 +229,12 @@ pub struct CheckAppArgs {
 }
 
 impl CheckAppArgs {
+    /// Whether the user's commands run. `--init` and `--example` only write files.
+    #[must_use]
+    pub fn runs_commands(&self) -> bool {
+        !self.init && self.example.is_none()
+    }
+
     /// Whether COMMAND is the operation, and not the client of a recording.
     pub(crate) fn is_single_command(&self) -> bool {
         !self.command.is_empty() && !self.record

@@ -3,8 +3,8 @@
 use tokio::time::Duration;
 
 use super::*;
-use crate::advise::{summary, workload::Workload};
-use locklab_cli::{Failover, WorkWhen};
+use crate::advise::{case::WorkWhen, summary, workload::Workload};
+use locklab_cli::Failover;
 
 fn case(change: Change, double_sale: DoubleSale) -> Case {
     let work = Duration::from_millis(5);
@@ -57,8 +57,9 @@ fn all_cases() -> Vec<Case> {
     let jobs = [Target::Api, Target::Database, Target::Storage]
         .map(|target| Case { target, ..case(Change::Outside, Forbidden) });
     let cases = [kinds.as_flattened(), &jobs].concat();
-    let cases = vary(&cases, &[Annoying, Costly, Forbidden], |case, it| case.double_sale = it);
-    let cases = vary(&cases, &[Spread::One, Spread::Many], |case, it| case.processes = it);
+    let cases = vary(&cases, &[Annoying, Forbidden], |case, it| case.double_sale = it);
+    let cases =
+        vary(&cases, &[ProcessCount::One, ProcessCount::Many], |case, it| case.processes = it);
     let cases = vary(&cases, &[Failover::No, Failover::Yes], |case, it| case.failover = it);
     let cases = vary(&cases, &[(5, 8), (123_456, 1_000_000)], |case, (millis, buyers)| {
         let work = Duration::from_millis(millis);
@@ -79,7 +80,7 @@ fn rulings_agree_with_the_advice() {
         };
         let row = strategy.definition();
         assert!(!case.calls_service() || is_atomic(row), "a lock during a call: {case:?}");
-        let is_trivial = case.processes == Spread::One && !case.is_duplicate_harmful();
+        let is_trivial = case.processes == ProcessCount::One && !case.is_duplicate_harmful();
         assert!(strategy != StrategyId::Mutex || is_trivial, "{case:?}");
         // Advice to move the stock, or to add a backend, is about another case.
         let is_moved = !case.is_job() && row.store != case.store();
@@ -112,7 +113,7 @@ fn local_work_needs_a_read_before_the_write() {
 
 #[test]
 fn no_lock_fits_a_payment() {
-    let case = Case { work_when: WorkWhen::BeforeSale, ..case(Change::Row, DoubleSale::Costly) };
+    let case = Case { work_when: WorkWhen::BeforeSale, ..case(Change::Row, DoubleSale::Forbidden) };
     assert_eq!(fitting(&case), (vec!["postgres-atomic", "mysql-atomic"], vec![]));
 }
 
@@ -136,11 +137,8 @@ fn no_lock_protects_an_external_api() {
     let case = case(Change::Outside, DoubleSale::Forbidden);
     assert_eq!(fitting(&case), (vec![], vec![]));
     assert!(rejection(&case, "etcd").contains("nothing rejects the stale write"));
-    assert_eq!(fitting(&Case { processes: Spread::One, ..case.clone() }), (vec![], vec![]));
-    let costly = Case { double_sale: DoubleSale::Costly, ..case };
-    let best_effort = ["watchdog", "etcd", "zookeeper", "postgres-advisory", "mysql-lock"];
-    assert_eq!(fitting(&costly), (vec![], best_effort.to_vec()));
-    assert!(decide(&costly).advice.headline.contains("outbox"));
+    assert_eq!(fitting(&Case { processes: ProcessCount::One, ..case.clone() }), (vec![], vec![]));
+    assert!(decide(&case).advice.headline.contains("outbox"));
 }
 
 #[test]
@@ -151,9 +149,7 @@ fn a_redis_that_fails_over_is_no_guarantee() {
     assert_eq!((others[0], locks), ("postgres-atomic", vec!["etcd", "zookeeper", "layered"]));
     let only_redis = Case { servers: vec![Backend::Redis], ..case };
     assert_eq!(fitting(&only_redis), (vec![], vec![]));
-    let costly = Case { double_sale: DoubleSale::Costly, ..only_redis };
-    assert!(ruling_on(&costly, "atomic").unwrap().contains("reconcile"));
-    let annoying = Case { double_sale: DoubleSale::Annoying, ..costly };
+    let annoying = Case { double_sale: DoubleSale::Annoying, ..only_redis };
     assert_eq!(decide(&annoying).advice.strategy, Some(StrategyId::Atomic));
 }
 
@@ -175,7 +171,8 @@ fn a_fixed_ttl_must_outlast_the_work() {
 
 #[test]
 fn only_available_backends_fit() {
-    let case = Case { servers: vec![Backend::Postgres], ..case(Change::Row, DoubleSale::Costly) };
+    let case =
+        Case { servers: vec![Backend::Postgres], ..case(Change::Row, DoubleSale::Forbidden) };
     let postgres = vec!["postgres-atomic", "postgres-row", "postgres-optimistic"];
     assert_eq!(fitting(&case), (postgres, vec![]));
     assert_eq!(
@@ -184,7 +181,12 @@ fn only_available_backends_fit() {
     );
     let unlisted = Case { servers: vec![Backend::Redis], ..case };
     assert_eq!(fitting(&unlisted).0[0], "postgres-atomic", "a row implies a database");
-    let etcd = Case { servers: vec![Backend::Etcd], change: Change::Outside, ..case };
+    let etcd = Case {
+        servers: vec![Backend::Etcd],
+        change: Change::Outside,
+        double_sale: DoubleSale::Annoying,
+        ..case
+    };
     assert_eq!(fitting(&etcd).1, ["etcd"]);
 }
 

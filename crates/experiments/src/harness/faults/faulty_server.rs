@@ -11,7 +11,7 @@ use super::{
     proxy::{LinkMode, Proxy},
 };
 use crate::{STEP_TIMEOUT, ScenarioError, poll};
-use locklab_cli::How;
+use locklab_cli::FailureMode;
 use locklab_embedded::{Embedded, fake_clock::Clock, redis as server};
 use locklab_shop::strategy::server::Backend;
 
@@ -163,27 +163,27 @@ impl Node {
         }
     }
 
-    pub async fn take_down(&mut self, how: How) -> io::Result<()> {
+    pub async fn take_down(&mut self, how: FailureMode) -> io::Result<()> {
         match how {
-            How::Stop => self.signal(Signal::SIGSTOP),
-            How::Kill => {
+            FailureMode::Stop => self.signal(Signal::SIGSTOP),
+            FailureMode::Kill => {
                 self.signal(Signal::SIGKILL)?;
                 if let Some(server) = self.server.take() {
                     time::timeout(STEP_TIMEOUT, server.ended()).await?;
                 }
                 Ok(())
             }
-            How::Cut => self.set_mode(LinkMode::Nothing).await,
+            FailureMode::Cut => self.set_mode(LinkMode::Nothing).await,
         }
     }
 
     /// Heals this kind of fault.
-    pub async fn recover(&mut self, how: How) -> Result<(), ScenarioError> {
+    pub async fn recover(&mut self, how: FailureMode) -> Result<(), ScenarioError> {
         match (how, &self.spec) {
-            (How::Stop, _) => self.signal(Signal::SIGCONT)?,
-            (How::Kill, Some(spec)) => self.server = Some(server::start_at(spec).await?),
-            (How::Kill, None) => {}
-            (How::Cut, _) => self.set_mode(LinkMode::All).await?,
+            (FailureMode::Stop, _) => self.signal(Signal::SIGCONT)?,
+            (FailureMode::Kill, Some(spec)) => self.server = Some(server::start_at(spec).await?),
+            (FailureMode::Kill, None) => {}
+            (FailureMode::Cut, _) => self.set_mode(LinkMode::All).await?,
         }
         Ok(())
     }

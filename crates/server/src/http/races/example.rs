@@ -10,7 +10,7 @@ use tokio::{
 };
 use tokio_util::sync::CancellationToken;
 
-use super::presets::Lesson;
+use super::presets::{Lesson, flag};
 use locklab_cli::Config;
 use locklab_experiments::{ProgressHandle, run_on_lab};
 use locklab_lab::Lab;
@@ -60,12 +60,11 @@ impl Example {
 
 /// Runs the first lesson with its defaults.
 async fn race(stop: &CancellationToken) -> Result<Report, String> {
-    let lesson = Lesson::NoLock;
     let config = config()?;
-    let about = lesson.about();
+    let about = Lesson::NoLock.about();
     let mut command: Vec<String> = about.command.iter().map(|arg| (*arg).to_owned()).collect();
     command.push(format!("--lock={}", about.locks.join(",")));
-    let flags = about.usual.iter().map(|(name, value)| format!("--{}={value}", lesson.flag(name)));
+    let flags = about.usual.iter().map(|(name, value)| format!("--{}={value}", flag(name)));
     command.extend(flags);
 
     let lab = Lab::open(&config).await.map_err(|error| {

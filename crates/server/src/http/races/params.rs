@@ -6,7 +6,7 @@ use crate::http::races::{
     param_table::{
         BUYERS, LESSON, RACE_MISTAKE, RACE_RETRY, RACE_STOCK, RACE_STRATEGIES, RACE_TTL, SEED, WORK,
     },
-    presets::Lesson,
+    presets::{Lesson, flag},
 };
 use locklab_api::{
     request::{
@@ -121,7 +121,7 @@ impl RaceRequest {
         let mut args: Vec<String> = args.map(|arg| (*arg).to_owned()).collect();
         args.push(format!("--lock={}", self.all("lock").collect::<Vec<_>>().join(",")));
         let others = self.values.iter().filter(|(name, _)| !["lesson", "lock"].contains(name));
-        args.extend(others.map(|(name, value)| format!("--{}={value}", self.lesson.flag(name))));
+        args.extend(others.map(|(name, value)| format!("--{}={value}", flag(name))));
         args
     }
 }
@@ -197,8 +197,7 @@ fn text(time: Duration) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use clap::Parser;
-    use locklab_cli::{PitfallsArgs, Scenario};
+    use locklab_cli::Scenario;
     use strum::VariantArray;
 
     fn read(query: &str) -> Result<RaceRequest, Problem> {
@@ -212,13 +211,7 @@ mod tests {
             let name: &str = lesson.into();
             let request = read(&format!("lesson={name}")).unwrap();
             for command in request.commands() {
-                let error = match &*command[0] {
-                    PitfallsArgs::NAME => {
-                        PitfallsArgs::try_parse_from(&command).err().map(|it| it.to_string())
-                    }
-                    _ => Scenario::parse(&command).err(),
-                };
-                assert_eq!(error, None, "{command:?}");
+                assert_eq!(Scenario::parse(&command).err(), None, "{command:?}");
             }
         }
         let max = "lock=none&lock=atomic&buyers=200&stock=1000&work=10s&ttl=10s&retry=fifo&seed=7";
@@ -228,7 +221,7 @@ mod tests {
         assert_eq!(
             command.join(" "),
             "oversell --expect=listed --lock=none,atomic --concurrency=200 --stock=1000 \
-             --delay=10s --ttl=10s --retry=fifo --seed=7"
+             --work=10s --ttl=10s --retry=fifo --seed=7"
         );
         Scenario::parse(&command).unwrap();
     }

@@ -190,13 +190,9 @@ impl Lesson {
         let usual = self.about().usual.iter().find(|(name, _)| *name == parameter);
         usual.map(|(_, value)| *value)
     }
+}
 
-    /// The name of a parameter on the command line.
-    pub fn flag(self, parameter: &str) -> &str {
-        match parameter {
-            "buyers" => "concurrency",
-            "work" if self != Self::LongWork => "delay",
-            same => same,
-        }
-    }
+/// The name of a parameter on the command line.
+pub fn flag(parameter: &str) -> &str {
+    if parameter == "buyers" { "concurrency" } else { parameter }
 }

@@ -4,10 +4,9 @@ use std::{
     cell::RefCell,
     fs::OpenOptions,
     io::{self, Write},
-    path::PathBuf,
+    path::{Path, PathBuf},
 };
 
-use clap::{Arg, ArgMatches, ValueHint, value_parser};
 use tokio::time::Instant;
 
 use locklab_cli::GithubActions;
@@ -16,17 +15,6 @@ use locklab_experiments::{
     output::{EXIT_NOT_MEASURED, check_writable, write_file},
 };
 use locklab_report::ci::{self, Case, Status};
-
-const JUNIT: &str = "junit";
-
-pub fn flag() -> Arg {
-    Arg::new(JUNIT)
-        .long(JUNIT)
-        .value_name("FILE")
-        .value_parser(value_parser!(PathBuf))
-        .value_hint(ValueHint::FilePath)
-        .help("Also write the results to this file, as JUnit XML")
-}
 
 pub struct CiOutput {
     suite: String,
@@ -39,8 +27,8 @@ pub struct CiOutput {
 }
 
 impl CiOutput {
-    pub fn start(command: &str, matches: &ArgMatches) -> Result<Self, ScenarioError> {
-        let junit = matches.get_one::<PathBuf>(JUNIT).cloned();
+    pub fn start(command: &str, junit: Option<&Path>) -> Result<Self, ScenarioError> {
+        let junit = junit.map(Path::to_owned);
         junit.iter().try_for_each(|path| check_writable("--junit", path))?;
         let github = GithubActions::detect();
         let token = format!("locklab-{:x}", rand::random::<u128>());

@@ -3,11 +3,10 @@
 use std::{
     env,
     io::{self, IsTerminal, Write},
+    path::Path,
 };
 
-use clap::ArgMatches;
-
-use crate::ci_output::CiOutput;
+use super::ci_output::CiOutput;
 use locklab_check::{Isolation, Unavailable};
 use locklab_experiments::ScenarioError;
 
@@ -15,12 +14,12 @@ use locklab_experiments::ScenarioError;
 /// exit code, whose cause has been reported.
 pub fn enter(
     name: &str,
-    matches: &ArgMatches,
+    junit: Option<&Path>,
     isolation: Result<Isolation, String>,
 ) -> Result<(), u8> {
     let entered = isolation.map_err(ScenarioError::Usage).and_then(|it| enter_or_ask(name, it));
     let Err(error) = entered else { return Ok(()) };
-    let reported = CiOutput::start(name, matches).and_then(|ci| ci.finish(Err(error)));
+    let reported = CiOutput::start(name, junit).and_then(|ci| ci.finish(Err(error)));
     Err(reported.unwrap_or_else(|error| {
         writeln!(io::stderr(), "locklab: {error}").ok();
         error.exit()

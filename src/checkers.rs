@@ -1,38 +1,45 @@
-//! What the subcommands `check` and `check-app` share: their output flags, and how they report.
+//! Connects the checkers to the command line and to the output of reports. This file has what
+//! `check` and `check-app` share.
 
-use std::io::{self, Write};
+pub mod check;
+pub mod check_app;
+mod ci_output;
+mod isolation;
 
-use clap::{ArgMatches, Args, Command, FromArgMatches};
+use std::{
+    io::{self, Write},
+    path::PathBuf,
+};
 
-use crate::ci_output;
+use clap::{Args, ValueHint};
+
 use locklab_cli::OutputArgs;
 use locklab_experiments::{ScenarioError, output::Progress};
 
-/// A subcommand with the flags of `A`, and the output flags.
-pub fn command<A: Args>(name: &'static str, quiet_help: &'static str) -> Command {
-    let output = OutputArgs::augment_args(Command::new(name));
-    A::augment_args(Command::new(name))
-        .args(output.get_arguments().cloned())
-        .arg(ci_output::flag())
-        .mut_arg("quiet", |flag| flag.help(quiet_help))
-        .display_order(1)
-}
+// No doc comment, because clap would show it instead of that of `A`, which describes the command.
+#[derive(Args)]
+pub struct CheckerCommand<A: Args> {
+    // First, because `check-app` asks which flags were given, and clap removes those it has read.
+    #[command(flatten)]
+    args: A,
 
-pub fn parse<A: FromArgMatches>(matches: &ArgMatches) -> Result<(A, OutputArgs), ScenarioError> {
-    let usage = |error: clap::Error| ScenarioError::Usage(error.to_string());
-    let args = A::from_arg_matches(matches).map_err(usage)?;
-    Ok((args, OutputArgs::from_arg_matches(matches).map_err(usage)?))
+    /// Also write the results to this file, as JUnit XML
+    #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath)]
+    junit: Option<PathBuf>,
+
+    #[command(flatten)]
+    output: OutputArgs,
 }
 
 /// Prints what `--example` produced, and returns the exit code.
-pub fn print_example(text: Result<impl AsRef<str>, String>) -> Result<u8, ScenarioError> {
+fn print_example(text: Result<impl AsRef<str>, String>) -> Result<u8, ScenarioError> {
     io::stdout().write_all(text.map_err(ScenarioError::Usage)?.as_ref().as_bytes())?;
     Ok(0)
 }
 
 /// Runs a check behind a spinner that begins with `first_step`. If `subject`, such as "the lock",
 /// cannot be checked, a script that asked for `--json` or `--html` still gets the `unchecked` report.
-pub async fn run<R>(
+async fn run_with_spinner<R>(
     output: &OutputArgs,
     subject: &str,
     first_step: &str,
