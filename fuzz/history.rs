@@ -4,7 +4,7 @@
 use std::hint::black_box;
 
 use libfuzzer_sys::fuzz_target;
-use locklab_report::timeline::from_history;
+use locklab_lab_report::timeline::from_history;
 use locklab_shop::{
     audit,
     history::{Record, edn::edn},
@@ -17,7 +17,7 @@ fuzz_target!(|input: (i64, i64, i64, u64, &str)| {
     let tally = Tally { initial, stock, sold };
     black_box(audit::judge(&tally, &history, recorded));
     black_box(edn(&history));
-    if let Some(timeline) = from_history::timeline(&tally, &history, |_| None) {
+    if let Some(timeline) = from_history(&tally, &history, |_| None) {
         black_box(timeline.moments());
     }
 });

@@ -24,8 +24,8 @@ use locklab_cli::{CommandLine, Config, EXIT_FAILURE, EXIT_USAGE, LabCommand, Log
 use locklab_experiments::ScenarioError;
 use locklab_lab::{http_client, latency};
 use locklab_locks::wait::precise_timer;
+use locklab_proc::revision;
 use locklab_server::{manual_page, run_server, server::ServerError, signals::Signals, telemetry};
-use locklab_shop::measure::revision;
 
 /// The shutdown timeout for blocking threads, such as DNS lookups and terminal prompts.
 const RUNTIME_SHUTDOWN_TIMEOUT: Duration = Duration::from_millis(500);

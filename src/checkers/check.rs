@@ -5,8 +5,8 @@ use futures_util::TryFutureExt;
 use super::{CheckerCommand, ci_output::CiOutput, isolation, print_example, run_with_spinner};
 use locklab_check::CheckArgs;
 use locklab_cli::Config;
-use locklab_experiments::{ScenarioError, output::print_report};
-use locklab_report::ci::Case;
+use locklab_experiments::{ScenarioError, output::print_report_with};
+use locklab_report::{ci::Case, text::CheckText};
 
 /// The name of the subcommand.
 pub const NAME: &str = "check";
@@ -44,5 +44,8 @@ pub async fn run(config: &Config, command: &CheckCommand) -> Result<u8, Scenario
         |reason| locklab_check::unchecked_report(args, reason),
     );
     let report = report.inspect_ok(|it| ci.record(Case::all_of(it)));
-    ci.finish(print_report(config, output, report).await)
+    let render = |report, width: usize| {
+        format!("{:width$}", CheckText { report: &report, quiet: output.quiet })
+    };
+    ci.finish(print_report_with(config, output, report, render).await)
 }

@@ -5,4 +5,3 @@ mod durations;
 mod flag_checks;
 mod help;
 mod messages;
-mod report_ids;

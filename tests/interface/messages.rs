@@ -35,7 +35,7 @@ const FOREIGN: &[(&str, &str)] = &[
     ("checkers/check/src/app/report/html.rs", "--actors:"),
     ("checkers/check/src/app/report/html.rs", "--column:"),
     ("crates/cli/src/compare.rs", "/s"),
-    ("crates/report/src/html/style.rs", "--strategy:"),
+    ("crates/lab-report/src/html.rs", "--strategy:"),
     ("crates/server/src/http/ui/assets.rs", "/images.rs"),
     ("crates/server/src/http/ui/race.rs", "/report."),
     ("crates/server/src/http/ui/recommendation.rs", "/s"),

@@ -28,12 +28,13 @@ use super::{
     Harness, Progress, ScenarioError,
     compare::{self, benchmark_run::Sample},
     harness::{
-        output::{Document, print_report_with, text},
+        output::{Document, print_report_with, stopped_early},
         settings::Settings,
     },
 };
 use locklab_cli::{AdviseArgs, Config, EXIT_USAGE};
-use locklab_report::{CheckResult, Part, Report, Table};
+use locklab_lab_report::{LabReport, html};
+use locklab_report::{CheckResult, Claim, Part, Report, Table};
 use locklab_shop::{
     measure::sample,
     strategy::{Family, StrategyId},
@@ -48,7 +49,7 @@ const LOCKS_MEASURED: usize = 2;
 #[derive(Serialize)]
 #[serde(transparent)]
 struct AdviceReport {
-    report: Report,
+    report: LabReport,
     #[serde(skip)]
     decision: Decision,
     /// The test result of the recommended code, if Locklab can test that code.
@@ -60,7 +61,7 @@ struct AdviceReport {
 
 impl Document for AdviceReport {
     fn report(&self) -> &Report {
-        &self.report
+        &self.report.report
     }
 
     fn result(&self) -> CheckResult {
@@ -72,7 +73,14 @@ impl Document for AdviceReport {
     }
 
     fn page(&self) -> String {
-        self.report.page()
+        let answer = recommended(&self.decision);
+        let answer = if self.report.is_partial { stopped_early(&answer) } else { answer };
+        let advice = html::Advice {
+            answer,
+            assumed: self.decision.assumed(),
+            command: self.decision.command(),
+        };
+        html::advice_page(&self.report, &advice)
     }
 
     fn mark_stopped(&mut self) {
@@ -85,14 +93,15 @@ pub async fn run(config: &Config, args: &AdviseArgs) -> Result<u8, ScenarioError
     let output = &args.report;
     let render = |AdviceReport { report, decision, test_result, .. }, width| {
         if output.quiet {
-            return text(&report, true, width);
+            return report.text(true, width);
         }
         let summary = summary::render(&decision, test_result.as_deref(), width);
         if args.details {
-            let details = text(&Report { answer: None, ..report }, false, width);
+            let details =
+                LabReport::from(Report { answer: None, ..report.report }).text(false, width);
             return format!("{summary}\n{details}");
         }
-        explain_failures(&report);
+        explain_failures(&report.report);
         summary
     };
     print_report_with(config, output, Box::pin(advise(config, args)), render).await
@@ -105,7 +114,7 @@ async fn advise(config: &Config, args: &AdviseArgs) -> Result<AdviceReport, Scen
     let (report, test_result) = report(config, args, &decision, is_detailed).await?;
     let not_measured = || decision.advice.measured_as.map(|_| "Not measured.".to_owned());
     let test_result = test_result.or_else(not_measured);
-    Ok(AdviceReport { report, decision, test_result, is_detailed })
+    Ok(AdviceReport { report: report.into(), decision, test_result, is_detailed })
 }
 
 /// Whether any strategy is tested. If none is, the advice alone is a success.
@@ -153,7 +162,7 @@ async fn report(
     ];
     let assumed = decision.assumed().map(|it| format!(" Assumed: {it}")).unwrap_or_default();
     let advice = &decision.advice;
-    let answer = Some(format!("{} {}{assumed}", advice.sentence(), advice.reason));
+    let answer = Some(recommended(decision) + &assumed);
     let needed = if runs_tests(decision, is_detailed) { needed } else { &[] };
     let needed = Vec::from_iter(needed.iter().copied());
     flags::require_use(args, &needed, decision).map_err(ScenarioError::Usage)?;
@@ -166,8 +175,8 @@ async fn report(
         Err(error) if error.exit() == EXIT_USAGE => return Err(error),
         // The advice does not depend on the tests.
         Err(error) => {
-            let mut part = Part::new("Tests");
-            part.unknown("the backends start", error);
+            let mut part = Part::new("tests", "Tests");
+            part.unknown(Claim::new("backends-start", "the backends start"), error);
             parts.push(part);
             let report = Report { seed: Some(seed), answer, parts, ..Report::new("advise") };
             return Ok((report, None));
@@ -222,15 +231,25 @@ fn to_measure(assessments: &[(StrategyId, Fit)]) -> Vec<StrategyId> {
     chosen
 }
 
+/// The advice and its reason.
+fn recommended(Decision { advice, .. }: &Decision) -> String {
+    format!("{} {}", advice.sentence(), advice.reason)
+}
+
 fn recommendation(decision: &Decision) -> Part {
     let Decision { advice, case, steps, .. } = decision;
-    let mut part = Part::new("Recommendation");
+    let mut part = Part::new("recommendation", "Recommendation");
     part.evidence.extend(serde_json::to_value(case));
     part.evidence.extend(serde_json::to_value(advice));
     part.evidence.push(serde_json::json!({ "assumptions": decision.assumptions }));
     let answers = steps.iter().map(|(question, answer)| [question.text, answer.label]);
     let answers = answers.map(|row| row.map(str::to_owned).to_vec()).collect();
-    part.table(format!("Your case: {}", decision.flags()), &["question", "answer"], answers);
+    part.table(
+        "case",
+        format!("Your case: {}", decision.flags()),
+        &[("question", "question"), ("answer", "answer")],
+        answers,
+    );
 
     let code = advice.code.lines().map(|line| vec![line.to_owned()]).collect();
     let notes = [
@@ -243,8 +262,13 @@ fn recommendation(decision: &Decision) -> Part {
     ];
     let notes = notes.into_iter().filter_map(|(label, text)| Some(vec![label.to_owned(), text?]));
     let tables = [
-        Table::new("Code", &[advice.language], code),
-        Table::new("Limits and risks", &["topic", "advice"], notes.collect()),
+        Table::new("code", "Code", &[("code", advice.language)], code),
+        Table::new(
+            "risks",
+            "Limits and risks",
+            &[("topic", "topic"), ("advice", "advice")],
+            notes.collect(),
+        ),
     ];
     // On a terminal, the summary has these.
     part.tables.extend(tables.map(|table| Table { is_detail: true, ..table }));
@@ -267,12 +291,22 @@ fn suitable_strategies_part(assessments: &[(StrategyId, Fit)]) -> Part {
         guarantees.push([row.name, expected, row.fails].map(str::to_owned).to_vec());
     }
     if reasons.is_empty() {
-        return Part::new("No strategy fits");
+        return Part::new("fitting", "No strategy fits");
     }
-    let mut part = Part::new("Strategies that fit, best first");
+    let mut part = Part::new("fitting", "Strategies that fit, best first");
     let title = "Reasons. To choose a TTL, run `locklab choose-ttl`";
-    part.table(title, &["strategy", "kind", "why it fits"], reasons);
-    part.table("Guarantees", &["strategy", "expected", "how it fails"], guarantees);
+    part.table(
+        "fitting",
+        title,
+        &[("strategy", "strategy"), ("kind", "kind"), ("reason", "why it fits")],
+        reasons,
+    );
+    part.table(
+        "guarantees",
+        "Guarantees",
+        &[("strategy", "strategy"), ("expected", "expected"), ("failure", "how it fails")],
+        guarantees,
+    );
     part
 }
 
@@ -281,15 +315,27 @@ fn rejected_strategies_part(assessments: &[(StrategyId, Fit)]) -> Part {
         let reason = assessment.as_ref().err()?;
         Some(vec![id.name().to_owned(), reason.clone()])
     });
-    let mut part = Part::new("Strategies that do not fit");
-    part.table("Reasons", &["strategy", "why it does not fit"], rows.collect());
+    let mut part = Part::new("ruled-out", "Strategies that do not fit");
+    part.table(
+        "ruled-out",
+        "Reasons",
+        &[("strategy", "strategy"), ("reason", "why it does not fit")],
+        rows.collect(),
+    );
     part
 }
 
 fn comparison(results: &[(StrategyId, Measurement)], fits: usize, has_code: bool) -> Part {
     let measured = results.iter().filter(|(_, it)| it.race.is_some()).count();
-    let mut part = Part::new(format!("Comparison ({measured} measured, {fits} fit)"));
-    let columns = ["strategy", "sold", "oversold", "sold/s", "p99 ms", "after a pause"];
+    let mut part = Part::new("comparison", format!("Comparison ({measured} measured, {fits} fit)"));
+    let columns = [
+        ("strategy", "strategy"),
+        ("sold", "sold"),
+        ("oversold", "oversold"),
+        ("throughput", "sold/s"),
+        ("p99-ms", "p99 ms"),
+        ("after-pause", "after a pause"),
+    ];
     let scope = match has_code {
         true => "",
         false => ". The recommended code was not run: each strategy sold sample stock instead",
@@ -298,7 +344,12 @@ fn comparison(results: &[(StrategyId, Measurement)], fits: usize, has_code: bool
         "Results of a race, and of pausing a lock holder past its TTL. p99 is the latency \
          excluding work. With fewer than 100 sales, it is the maximum{scope}"
     );
-    part.table(title, &columns, results.iter().map(|(lock, it)| row(*lock, it)).collect());
+    part.table(
+        "comparison",
+        title,
+        &columns,
+        results.iter().map(|(lock, it)| row(*lock, it)).collect(),
+    );
     part
 }
 

@@ -21,10 +21,11 @@ mod stranded_advisory_lock;
 use self::{databases::Databases, private_redis::PrivateRedis, scratch_tables::Ledger};
 use crate::{Progress, ScenarioError, harness::settings::Settings};
 use locklab_cli::{Anomaly, Config, EXIT_USAGE};
+use locklab_lab_report::{LabReport, server_versions};
 use locklab_locks::clients::sql::Dialect;
-use locklab_report::{Part, Report};
+use locklab_report::{Claim, Part, Report};
 
-pub async fn run(config: &Config, names: Vec<Anomaly>) -> Result<Report, ScenarioError> {
+pub async fn run(config: &Config, names: Vec<Anomaly>) -> Result<LabReport, ScenarioError> {
     let progress = Progress::bar(names.len() as u64, "Starting the databases");
     let databases = Databases::new(config);
     let mut report = Report::new("anomaly");
@@ -32,21 +33,21 @@ pub async fn run(config: &Config, names: Vec<Anomaly>) -> Result<Report, Scenari
         if config.stop.is_cancelled() {
             break;
         }
-        let mut part = Part::new(title(name));
-        let label = title(name).split(':').next().unwrap_or_default();
+        let label = locklab_cli::name(&name);
+        let mut part = Part::named(&label, title(name));
         progress.set_message(format!("Reproducing `{label}`"));
         let settings = Settings::default();
         match settings.record(reproduce(name, &databases, &mut part)).await {
             Err(error) if error.exit() == EXIT_USAGE => return Err(error),
-            Err(error) => part.unknown("the scenario runs to completion", error),
+            Err(error) => part.unknown(Claim::completed(), error),
             Ok(()) => {}
         }
         settings.show(&mut part);
         report.parts.push(part);
         progress.tick();
     }
-    report.servers = databases.close().await;
-    Ok(report)
+    report.servers = server_versions(databases.close().await);
+    Ok(report.into())
 }
 
 async fn reproduce(
@@ -112,23 +113,15 @@ async fn with_ledger(
 
 fn title(name: Anomaly) -> &'static str {
     match name {
-        Anomaly::StrandedAdvisoryLock => {
-            "stranded-advisory-lock: a PostgreSQL advisory lock leaks behind PgBouncer"
-        }
-        Anomaly::LostGetLock => {
-            "lost-get-lock: the connection that holds a MySQL GET_LOCK is killed"
-        }
-        Anomaly::SkipLockedMiscount => {
-            "skip-locked-miscount: a count with SKIP LOCKED misses locked rows"
-        }
-        Anomaly::StaleSnapshot => "stale-snapshot: MySQL reads a stale snapshot after a lock wait",
-        Anomaly::LateAdvisoryLock => {
-            "late-advisory-lock: PostgreSQL takes the snapshot before it grants the lock"
-        }
-        Anomaly::DoubleBooking => "double-booking: FOR UPDATE locks only rows that exist",
-        Anomaly::LeakedPermit => "leaked-permit: a counter loses a permit when a worker crashes",
-        Anomaly::ExpiredPermit => "expired-permit: a permit expires during a slow call",
-        Anomaly::StarvedWriter => "starved-writer: overlapping readers keep a writer out",
-        Anomaly::NestedAcquire => "nested-acquire: a lock holder waits for itself",
+        Anomaly::StrandedAdvisoryLock => "a PostgreSQL advisory lock leaks behind PgBouncer",
+        Anomaly::LostGetLock => "the connection that holds a MySQL GET_LOCK is killed",
+        Anomaly::SkipLockedMiscount => "a count with SKIP LOCKED misses locked rows",
+        Anomaly::StaleSnapshot => "MySQL reads a stale snapshot after a lock wait",
+        Anomaly::LateAdvisoryLock => "PostgreSQL takes the snapshot before it grants the lock",
+        Anomaly::DoubleBooking => "FOR UPDATE locks only rows that exist",
+        Anomaly::LeakedPermit => "a counter loses a permit when a worker crashes",
+        Anomaly::ExpiredPermit => "a permit expires during a slow call",
+        Anomaly::StarvedWriter => "overlapping readers keep a writer out",
+        Anomaly::NestedAcquire => "a lock holder waits for itself",
     }
 }

@@ -15,8 +15,9 @@ use tokio::time::{self, Duration, Instant};
 use self::inventory::{Inventory, Keys, Tables};
 use crate::{Harness, Progress, ScenarioError};
 use locklab_cli::{ChargeArgs, Config};
+use locklab_lab_report::{LabReport, lock_outcome};
 use locklab_locks::error::BackendError;
-use locklab_report::{LockOutcome, Part, Report, counted};
+use locklab_report::{Claim, Part, counted};
 use locklab_shop::{
     stock::ledger::Tally,
     strategy::{StrategyId, server::Store},
@@ -53,22 +54,24 @@ enum OrderOutcome {
     SoldOut,
 }
 
-pub async fn run(config: &Config, args: &ChargeArgs) -> Result<Report, ScenarioError> {
+pub async fn run(config: &Config, args: &ChargeArgs) -> Result<LabReport, ScenarioError> {
     let harness = Harness::open(config, &STORES.map(Into::into), 0).await?;
     let mut report = harness.report("charge", Some(args.seed)).await;
     let bar = Progress::spinner("Reserving and charging");
     let parts = join_all(STORES.map(async |id| {
         let store = id.definition().store;
         let stock = counted(args.stock, "unit", "units");
-        let mut part = Part::new(format!(
-            "{}: {} buyers reserve and then pay, {stock} in stock",
+        let mut part = Part::named(
             store.name(),
-            args.concurrency
-        ));
-        if harness.allows(id, &mut part, "every unit is paid for or back in stock")
-            && let Err(error) = run_store(&harness, store, args, &mut part).await
+            format!("{} buyers reserve and then pay, {stock} in stock", args.concurrency),
+        );
+        if harness.allows(
+            id,
+            &mut part,
+            Claim::new("units-accounted", "every unit is paid for or back in stock"),
+        ) && let Err(error) = run_store(&harness, store, args, &mut part).await
         {
-            part.unknown("the scenario runs to completion", error);
+            part.unknown(Claim::completed(), error);
         }
         part
     }))
@@ -76,7 +79,7 @@ pub async fn run(config: &Config, args: &ChargeArgs) -> Result<Report, ScenarioE
     drop(bar);
     report.parts = parts;
     harness.close().await;
-    Ok(report)
+    Ok(report.into())
 }
 
 /// Runs two shops in one store. In the second, the control, abandoned reservations never expire.
@@ -103,7 +106,7 @@ async fn run_store(
     let left = sold.left;
     let paid = sold.paid;
     let tally = Tally { initial: units, stock: left, sold: paid };
-    part.record_outcome(store.name(), LockOutcome::of(&tally, left + paid == units, false));
+    part.record_outcome(store.name(), lock_outcome(&tally, left + paid == units, false));
     judge(part, units, &sold, &unexpiring);
     let outcomes = [
         OrderOutcome::Paid,
@@ -118,9 +121,16 @@ async fn run_store(
             .chain(outcomes.map(|end| shop.count(end).to_string()))
             .collect()
     };
-    let columns = ["reservations", "paid", "declined", "abandoned", "refunded", "sold out"];
+    let columns = [
+        ("reservations", "reservations"),
+        ("paid", "paid"),
+        ("declined", "declined"),
+        ("abandoned", "abandoned"),
+        ("refunded", "refunded"),
+        ("sold-out", "sold out"),
+    ];
     let rows = vec![row("expire", &sold), row("never expire", &unexpiring)];
-    part.table("Order outcomes", &columns, rows);
+    part.table("outcomes", "Order outcomes", &columns, rows);
     part.evidence.push(json!({ "buyers": sold.buyers, "left": left, "paid": paid }));
     Ok(())
 }
@@ -134,11 +144,15 @@ fn judge(part: &mut Part, units: i64, sold: &SaleResult, unexpiring: &SaleResult
         signed(paid, "was", "were"),
         signed(left, "is", "are")
     );
-    part.check("every unit is paid for or back in stock", observed, left + paid == units);
+    part.check(
+        Claim::new("units-accounted", "every unit is paid for or back in stock"),
+        observed,
+        left + paid == units,
+    );
     let refunded = sold.count(OrderOutcome::Refunded);
     let charged = sold.count(OrderOutcome::Paid) + refunded;
     part.check(
-        "every charged buyer gets either a unit or a refund",
+        Claim::new("unit-or-refund", "every charged buyer gets either a unit or a refund"),
         format!(
             "{} charged: {paid} got a unit, and {refunded} got a refund",
             signed(charged, "buyer was", "buyers were")
@@ -146,7 +160,8 @@ fn judge(part: &mut Part, units: i64, sold: &SaleResult, unexpiring: &SaleResult
         charged == paid + refunded,
     );
     let missing = units - unexpiring.left - unexpiring.paid;
-    let claim = "control: if reservations never expire, abandoned orders leak units";
+    let claim =
+        Claim::control("control-leak", "if reservations never expire, abandoned orders leak units");
     let observed = format!(
         "of {}, {} neither paid for nor in stock",
         signed(units, "unit", "units"),
@@ -295,7 +310,7 @@ mod tests {
         let late = (BuyerBehavior::PaysLate, OrderOutcome::Refunded);
         let buyers = vec![(BuyerBehavior::Pays, OrderOutcome::Paid), late, late];
         let unexpiring = SaleResult { left: 0, paid: 1, buyers: Vec::new() };
-        let mut part = Part::new("a store");
+        let mut part = Part::new("test", "a store");
         judge(&mut part, 2, &SaleResult { left, paid, buyers }, &unexpiring);
         part.checks.into_iter().map(|check| (check.seen, check.result)).collect()
     }
@@ -318,7 +333,7 @@ mod tests {
         ] {
             let buyers = vec![(BuyerBehavior::Vanishes, outcome)];
             let sale = SaleResult { left: 0, paid: 1, buyers };
-            let mut part = Part::new("a store");
+            let mut part = Part::new("test", "a store");
             judge(&mut part, 1, &sale, &sale);
             assert_eq!(part.checks[2].result, expected);
         }

@@ -17,7 +17,8 @@ use self::{
 use crate::{Harness, Progress, ScenarioError, harness::settings::Settings};
 use locklab_cli::{ChooseTtlArgs, Config};
 use locklab_hold_times::HoldTimes;
-use locklab_report::{Part, Report, counted, summary::short};
+use locklab_lab_report::LabReport;
+use locklab_report::{Part, counted, summary::short};
 use locklab_shop::measure::sample;
 
 /// The number of purchases that measure the overhead, and of clients that make them.
@@ -36,7 +37,7 @@ enum Source {
     Imported(HoldTimes),
 }
 
-pub async fn run(config: &Config, args: &ChooseTtlArgs) -> Result<Report, ScenarioError> {
+pub async fn run(config: &Config, args: &ChooseTtlArgs) -> Result<LabReport, ScenarioError> {
     let source = match &args.holds {
         Some(path) => Source::Imported(hold_times::load(config, path, &args.holds_format).await?),
         None => Source::Sampled(Work::between(args.work_p50, args.work_p99)?),
@@ -50,7 +51,7 @@ pub async fn run(config: &Config, args: &ChooseTtlArgs) -> Result<Report, Scenar
     harness.close().await;
     let (answer, parts) = chosen?;
     (report.answer, report.parts) = (Some(answer), parts);
-    Ok(report)
+    Ok(report.into())
 }
 
 async fn choose(
@@ -102,10 +103,10 @@ async fn choose(
     }
     if !trials.is_empty() {
         let units = counted(args.purchases.into(), "unit", "units");
-        let mut part = Part::new(format!(
-            "Validation of selected TTLs, with {units} each (seed {})",
-            args.seed
-        ));
+        let mut part = Part::new(
+            "validation",
+            format!("Validation of selected TTLs, with {units} each (seed {})", args.seed),
+        );
         checks::trials(&samples, &trials, &mut part);
         settings.show(&mut part);
         parts.push(part);
@@ -128,15 +129,16 @@ async fn given(
     args: &ChooseTtlArgs,
     holds: &HoldTimes,
 ) -> Result<(Samples, Part), ScenarioError> {
-    let mut part = Part::new(format!("Lock hold time (samples: {})", holds.millis.len()));
-    part.measure("hold time", "ms", holds.millis.clone());
+    let mut part =
+        Part::new("hold-time", format!("Lock hold time (samples: {})", holds.millis.len()));
+    part.measure("hold-time", "hold time", "ms", holds.millis.clone());
     // Measure the overhead. Imported hold times already include it, so it must not be added again.
     let lock = args.lock;
     let works = [Duration::from_millis(1); ADDED_SAMPLES];
     let purchases = workloads::measure(harness, lock, &works, ADDED_BUYERS).await?;
     let added: Vec<f64> = purchases.iter().map(|it| it.held_ms - it.work_ms).collect();
     let median = sample::median(&added);
-    part.measure("purchase overhead on this machine", "ms", added);
+    part.measure("overhead", "purchase overhead on this machine", "ms", added);
     let cap = millis(WORK_CAP);
     let works = holds.sorted.iter().map(|hold| (hold - median).clamp(0.0, cap)).collect();
     Ok((Samples::new(args, lock, holds.sorted.clone(), works), part))
@@ -160,12 +162,12 @@ async fn measured(
     let planned = if is_stopped { purchases.len() } else { works.len() };
     let count = counted(planned as u64, "purchase", "purchases");
     let title = format!("Hold time of `{name}` over {count} (seed {})", args.seed);
-    let mut part = Part::new(title);
+    let mut part = Part::new("hold-time", title);
     checks::undisturbed(&mut part, &purchases, planned);
     let mut works: Vec<f64> = works.into_iter().take(planned).map(millis).collect();
-    part.measure("simulated work", "ms", works.clone());
+    part.measure("work", "simulated work", "ms", works.clone());
     let mut holds: Vec<f64> = purchases.iter().map(|purchase| purchase.held_ms).collect();
-    part.measure("hold time", "ms", holds.clone());
+    part.measure("hold-time", "hold time", "ms", holds.clone());
     holds.sort_by(f64::total_cmp);
     works.sort_by(f64::total_cmp);
     Ok((Samples::new(args, lock, holds, works), part))
@@ -174,7 +176,7 @@ async fn measured(
 /// The TTLs to test. The first is the control: most purchases exceed it.
 fn candidates(samples: &Samples, chosen: Option<Duration>) -> Vec<(&'static str, Duration)> {
     let half = Duration::from_millis((samples.quantile(0.5) / 2.0) as u64);
-    let mut all = vec![("half of p50", half.max(Duration::from_millis(1)))];
+    let mut all = vec![(checks::HALF_P50, half.max(Duration::from_millis(1)))];
     all.extend(TRIAL_QUANTILES.map(|(name, q)| (name, ttl(samples.quantile(q)))));
     all.extend(chosen.map(|chosen| (checks::RECOMMENDED, chosen)));
     all

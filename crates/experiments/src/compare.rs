@@ -36,11 +36,12 @@ use super::{
     },
 };
 use locklab_cli::{CompareArgs, Config, each_once};
+use locklab_lab_report::LabReport;
 use locklab_locks::wait::RetryPolicy;
-use locklab_report::{Part, Report};
+use locklab_report::{Claim, Part};
 use locklab_shop::strategy::StrategyId;
 
-pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, ScenarioError> {
+pub async fn run(config: &Config, args: &CompareArgs) -> Result<LabReport, ScenarioError> {
     // A run with a rate predicts an application, whose pool has no waiter limit.
     let config = &match args.rate.is_empty() {
         true => config.clone(),
@@ -63,7 +64,7 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, Scenario
     let mut parts = Vec::new();
     let mut cells = Vec::new();
     for &lock in &locks {
-        let mut part = Part::new(title(lock, &loads));
+        let mut part = Part::of_strategy(lock.name(), Load::describe(&loads));
         let policies = match has_own_policy {
             true => vec![policies::usual(&harness, args, lock).await],
             false => policies::listed(args, lock),
@@ -74,7 +75,7 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, Scenario
             cells.extend(policies.iter().map(|&policy| Cell { lock, policy }));
             let load = sweep.as_ref().map_or(load, |_| sweep::warm_up_load(load));
             if let Some(Err(error)) = harness.until_stopped(warm_up(&harness, lock, &load)).await {
-                part.unknown("the warm-up completes", error);
+                part.unknown(Claim::new("warm-up", "the warm-up completes"), error);
             }
         }
         parts.push((lock, part));
@@ -88,7 +89,7 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, Scenario
         let failed = failures.iter().filter(|(of, _)| *of == lock);
         if let Some((_, first)) = failed.clone().next() {
             let reason = format!("{} could not be measured. First error: {first}", failed.count());
-            part.unknown("every run is measured", reason);
+            part.unknown(Claim::new("runs-measured", "every run is measured"), reason);
         }
         checks::judge_loads(&mut part, lock, &loads, &own);
         if sweep.is_none() {
@@ -120,7 +121,7 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<Report, Scenario
         report.answer = answer;
         report.parts.push(part);
     }
-    Ok(report)
+    Ok(report.into())
 }
 
 fn evidence(sample: &Sample, sweep: Option<&Sweep>) -> Value {
@@ -189,8 +190,4 @@ async fn measure(
         }
     }
     (samples, failures)
-}
-
-pub fn title(lock: StrategyId, loads: &[Load]) -> String {
-    format!("{}: {}", lock.name(), Load::describe(loads))
 }

@@ -13,8 +13,9 @@ use super::{
     harness::{final_state::describe_outcome, untested::Tested},
 };
 use locklab_cli::{CrashArgs, each_once};
+use locklab_lab_report::{LabReport, RunEntry};
 use locklab_locks::{duration, step::Step};
-use locklab_report::{Part, Report, RunEntry};
+use locklab_report::{Claim, Part};
 use locklab_shop::strategy::{Expected, Family, StrategyId, server::Backend};
 
 /// How much longer than the TTL the next buyer waits, because sessions expire late.
@@ -50,12 +51,12 @@ impl ReleasedBy {
     }
 }
 
-pub async fn run(context: &RunContext, args: &CrashArgs) -> Result<Report, ScenarioError> {
+pub async fn run(context: &RunContext, args: &CrashArgs) -> Result<LabReport, ScenarioError> {
     let CrashArgs { ttl, work, ttl_edge, .. } = *args;
     let locks = each_once(&args.lock);
     let settings = ("crash", RECORDS, Some(args.run.seed));
     let tested = Tested::default();
-    let mut report = context
+    let mut results = context
         .run_per_strategy(settings, &locks, async |harness, lock, progress| {
             let is_local = matches!(
                 lock.definition().expected,
@@ -68,16 +69,21 @@ pub async fn run(context: &RunContext, args: &CrashArgs) -> Result<Report, Scena
             let title = match ttl_edge {
                 true => {
                     let work = duration::format(work);
-                    format!("{name}: the first buyer works for {work}. The lock TTL is {ttl:?}")
+                    format!("the first buyer works for {work}. The lock TTL is {ttl:?}")
                 }
                 false => format!(
-                    "{name}: the first buyer is killed just before it writes the stock. The lock \
-                     TTL is {ttl:?}"
+                    "the first buyer is killed just before it writes the stock. The lock TTL is \
+                     {ttl:?}"
                 ),
             };
-            let mut part = Part::new(title);
+            let mut part = Part::of_strategy(name, title);
             let mut runs = Vec::new();
-            if !harness.allows_ttl(lock, ttl, &mut part, "the next buyer is served") {
+            if !harness.allows_ttl(
+                lock,
+                ttl,
+                &mut part,
+                Claim::new("served", "the next buyer is served"),
+            ) {
                 return (part, runs);
             }
             if ttl_edge {
@@ -91,6 +97,7 @@ pub async fn run(context: &RunContext, args: &CrashArgs) -> Result<Report, Scena
                 }
                 let lesson = "the next buyer waited {}";
                 part.waited(
+                    "recovery-time",
                     "time from the kill until the next buyer has the lock",
                     lesson,
                     blocked,
@@ -99,8 +106,8 @@ pub async fn run(context: &RunContext, args: &CrashArgs) -> Result<Report, Scena
             (part, runs)
         })
         .await?;
-    tested.disclose(&mut report, "the killed buyer never writes");
-    Ok(report)
+    tested.disclose(&mut results.report, "the killed buyer never writes");
+    Ok(results)
 }
 
 fn outcome(entry: &RunEntry) -> &'static str {

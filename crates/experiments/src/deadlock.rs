@@ -20,11 +20,12 @@ use super::{
     },
 };
 use locklab_cli::{DeadlockArgs, each_once};
+use locklab_lab_report::{LabReport, Run, RunEntry};
 use locklab_locks::{
     fault::{Action, Fault},
     step::Step,
 };
-use locklab_report::{Part, Picture, Report, Run, RunEntry, counted};
+use locklab_report::{Claim, Part, Picture, counted};
 use locklab_shop::{
     order::Order,
     outcome::Outcome,
@@ -68,7 +69,7 @@ impl DeadlockBreaker {
     }
 }
 
-pub async fn run(context: &RunContext, args: &DeadlockArgs) -> Result<Report, ScenarioError> {
+pub async fn run(context: &RunContext, args: &DeadlockArgs) -> Result<LabReport, ScenarioError> {
     let locks = each_once(&args.lock);
     let order = match args.processes {
         _ if args.mitigate => "in sorted order",
@@ -84,9 +85,14 @@ pub async fn run(context: &RunContext, args: &DeadlockArgs) -> Result<Report, Sc
             let title = format!(
                 "{processes} processes each need two products. They lock the products {order}"
             );
-            let mut part = Part::new(format!("{name}: {title}. The lock TTL is {ttl:?}"));
+            let mut part = Part::of_strategy(name, format!("{title}. The lock TTL is {ttl:?}"));
             let mut runs = Vec::new();
-            if !harness.allows_ttl(lock, ttl, &mut part, "every process finishes or times out") {
+            if !harness.allows_ttl(
+                lock,
+                ttl,
+                &mut part,
+                Claim::new("finished", "every process finishes or times out"),
+            ) {
                 return (part, runs);
             }
             for number in 1..=args.run.runs {
@@ -98,7 +104,7 @@ pub async fn run(context: &RunContext, args: &DeadlockArgs) -> Result<Report, Sc
             }
             let entries = runs.iter().flat_map(|run: &Run| &run.entries);
             let elapsed = entries.map(|entry| entry.duration_ms).collect();
-            part.measure("purchase latency, including timeouts", "ms", elapsed);
+            part.measure("latency", "purchase latency, including timeouts", "ms", elapsed);
             let slowest = runs.iter().filter_map(|run| {
                 run.entries.iter().map(|entry| entry.duration_ms).reduce(f64::max)
             });
@@ -109,7 +115,12 @@ pub async fn run(context: &RunContext, args: &DeadlockArgs) -> Result<Report, Sc
                 }
                 _ => "no deadlock, finished in {}",
             };
-            part.waited("latency of the slowest purchase", lesson, slowest.collect());
+            part.waited(
+                "max-latency",
+                "latency of the slowest purchase",
+                lesson,
+                slowest.collect(),
+            );
             (part, runs)
         })
         .await
@@ -150,7 +161,7 @@ async fn run_cycle(
     }
     judge(part, args, lock, &entries, is_cycle(&all), schedule);
     let held = all.iter().flat_map(FinalState::held_ms).collect();
-    part.measure(format!("run {number}: lock hold time"), "ms", held);
+    part.measure("hold-time", format!("run {number}: lock hold time"), "ms", held);
     let is_ok = all.iter().all(|final_state| final_state.verdict.ok);
     let tally = sum_tallies(all.iter().map(|final_state| final_state.tally));
     let sold = tally.sold;
@@ -160,7 +171,10 @@ async fn run_cycle(
     let observed = format!("{confirmed} confirmed, and {units} sold");
     // Strategies without exclusion may oversell, which other scenarios show.
     if !matches!(lock.definition().expected, Expected::Oversells | Expected::ExactOnOneServer) {
-        let claim = "a confirmed purchase gets both products, and a failed purchase gets nothing";
+        let claim = Claim::new(
+            "all-or-nothing",
+            "a confirmed purchase gets both products, and a failed purchase gets nothing",
+        );
         part.check(claim, observed, is_ok && sold == 2 * successes as i64);
     }
     let audits: Vec<Value> = all.iter().map(FinalState::audit).collect();
@@ -304,14 +318,20 @@ fn judge(
     let mut observed = observed.collect::<Vec<_>>().join(". ");
     let breaker = DeadlockBreaker::of(lock);
     let claim = match breaker {
-        _ if args.mitigate => "there is no deadlock, and every process gets both products",
-        DeadlockBreaker::Nothing => "every process gets both products without waiting for a lock",
-        DeadlockBreaker::Lease => {
-            "the processes stay deadlocked until a lock expires or a process times out"
+        _ if args.mitigate => {
+            Claim::new("no-deadlock", "there is no deadlock, and every process gets both products")
         }
-        DeadlockBreaker::Database => {
-            "the database detects the deadlock, and rolls back one transaction"
+        DeadlockBreaker::Nothing => {
+            Claim::new("no-waiting", "every process gets both products without waiting for a lock")
         }
+        DeadlockBreaker::Lease => Claim::new(
+            "deadlocked",
+            "the processes stay deadlocked until a lock expires or a process times out",
+        ),
+        DeadlockBreaker::Database => Claim::new(
+            "deadlock-detected",
+            "the database detects the deadlock, and rolls back one transaction",
+        ),
     };
     let undecided = entries.iter().find(|entry| !entry.outcome.is_decided());
     let error = undecided.map(|entry| entry.error.clone().unwrap_or_default());

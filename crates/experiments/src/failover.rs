@@ -23,6 +23,7 @@ use super::{
 };
 use locklab_cli::{Config, FailoverArgs, FailoverPart};
 use locklab_embedded::Embedded;
+use locklab_lab_report::{LabReport, server_versions};
 use locklab_report::{Part, Report};
 use locklab_shop::backends::version::ServerVersion;
 
@@ -36,7 +37,7 @@ pub struct Context<'a> {
 }
 
 /// Runs the selected parts.
-pub async fn run(config: &Config, args: &FailoverArgs) -> Result<Report, ScenarioError> {
+pub async fn run(config: &Config, args: &FailoverArgs) -> Result<LabReport, ScenarioError> {
     let mut report = Report::new("failover");
     let servers = Mutex::default();
     let progress = Progress::spinner("Starting PostgreSQL");
@@ -46,8 +47,8 @@ pub async fn run(config: &Config, args: &FailoverArgs) -> Result<Report, Scenari
     let run_one = async |name, part: &mut Part| run_part(&context, name, part).await;
     report.parts = run_parts(config, (&args.parts, args.runs), title, run_one).await?;
     teardown::run(postgres.stop()).await;
-    report.servers = servers.into_inner();
-    Ok(report)
+    report.servers = server_versions(servers.into_inner());
+    Ok(report.into())
 }
 
 /// Runs one part once.

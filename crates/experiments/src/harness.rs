@@ -28,8 +28,9 @@ use self::{progress::ProgressHandle, settings::Settings};
 use super::{Progress, ScenarioError};
 use locklab_cli::{Config, Embed};
 use locklab_lab::{Lab, latency};
+use locklab_lab_report::{LabReport, Run, server_versions};
 use locklab_locks::{duration, token::OwnerToken};
-use locklab_report::{Part, Report, Run};
+use locklab_report::{Claim, Part, Report};
 use locklab_shop::{
     backends::version::ServerVersion,
     product::Product,
@@ -98,7 +99,7 @@ impl Harness {
                     &format!(" with {} of added latency", duration::format(value.current));
             }
         }
-        Report { seed, servers, ..Report::new(scenario) }
+        Report { seed, servers: server_versions(servers), ..Report::new(scenario) }
     }
 
     /// Makes sure that a strategy can be used.
@@ -112,7 +113,7 @@ impl Harness {
 
     /// Whether a strategy can be used. If it cannot, adds to the part that `claim` could not be
     /// measured, and why.
-    pub fn allows(&self, lock: StrategyId, part: &mut Part, claim: &str) -> bool {
+    pub fn allows(&self, lock: StrategyId, part: &mut Part, claim: Claim) -> bool {
         self.need(lock).map_err(|reason| part.unknown(claim, reason)).is_ok()
     }
 
@@ -122,7 +123,7 @@ impl Harness {
         lock: StrategyId,
         ttl: Duration,
         part: &mut Part,
-        claim: &str,
+        claim: Claim,
     ) -> bool {
         // The lock would cut the TTL, and the report would show one that it did not run with.
         if let Some(max) = self.lab.backends().ttl_max(lock).filter(|max| ttl > *max) {
@@ -131,7 +132,7 @@ impl Harness {
             part.unknown(claim, format!("the TTL is too long for `{name}`. {fix}"));
             return false;
         }
-        need_ttl(lock, ttl).map_err(|reason| part.unknown(claim, reason)).is_ok()
+        need_ttl(lock, ttl).map_err(|reason| part.unknown(claim.clone(), reason)).is_ok()
             && self.allows(lock, part, claim)
     }
 
@@ -194,9 +195,9 @@ impl RunContext {
         (scenario, records, seed): (&'static str, u32, Option<u64>),
         locks: &[StrategyId],
         run_strategy: impl AsyncFn(&Harness, StrategyId, &Progress) -> (Part, Vec<Run>),
-    ) -> Result<Report, ScenarioError> {
+    ) -> Result<LabReport, ScenarioError> {
         if self.config.stop.is_cancelled() {
-            return Ok(Report::new(scenario));
+            return Ok(Report::new(scenario).into());
         }
         let harness = match self.host.clone() {
             None => Harness::open(&self.config, locks, records).await?,
@@ -204,7 +205,7 @@ impl RunContext {
                 Harness { lab, config: self.config.clone(), progress_handle: Some(progress_handle) }
             }
         };
-        let mut report = harness.report(scenario, seed).await;
+        let mut results = LabReport::from(harness.report(scenario, seed).await);
         let bar = match &harness.progress_handle {
             Some(progress_handle) => Progress::shared(progress_handle.clone()),
             None => Progress::bar(locks.len() as u64, format!("Running {scenario}")),
@@ -217,12 +218,12 @@ impl RunContext {
                 // Interrupted before there was a result.
                 break;
             }
-            report.parts.push(part);
-            report.runs.0.extend(runs);
+            results.report.parts.push(part);
+            results.runs.extend(runs);
             bar.tick();
         }
         harness.close().await;
-        Ok(report)
+        Ok(results)
     }
 }
 

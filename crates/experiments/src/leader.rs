@@ -13,8 +13,9 @@ use super::{
     harness::race::buyer_plan::Plan,
 };
 use locklab_cli::LeaderArgs;
+use locklab_lab_report::LabReport;
 use locklab_locks::wait::{RetryOptions, RetryPolicy};
-use locklab_report::{Part, Report};
+use locklab_report::{Claim, Part};
 use locklab_shop::{order::Order, product::Product, strategy::StrategyId};
 
 /// Units on sale. Each job sells one, so there must be more than any leader can sell.
@@ -26,13 +27,13 @@ const CAMPAIGN_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long an election may take to end after a signal: the report has to be there within 5 s.
 const REPORT_TIMEOUT: Duration = Duration::from_secs(4);
 
-pub async fn run(context: &RunContext, args: &LeaderArgs) -> Result<Report, ScenarioError> {
+pub async fn run(context: &RunContext, args: &LeaderArgs) -> Result<LabReport, ScenarioError> {
     let locks: Vec<StrategyId> = args.locks().collect();
     context
         .run_per_strategy(("leader", RECORDS, None), &locks, async |harness, lock, progress| {
-            let mut part = Part::new(title(lock));
+            let mut part = Part::new(lock.name(), title(lock));
             if let Err(error) = elect(harness, args, lock, progress, &mut part).await {
-                part.unknown("the scenario runs to completion", error);
+                part.unknown(Claim::completed(), error);
             }
             (part, Vec::new())
         })

@@ -27,7 +27,7 @@ pub use self::{
     error::{ScenarioError, system_hint},
     harness::{
         progress::{CurrentStep, ProgressHandle},
-        web_races::{RACE_STOPPED, run_on_lab},
+        web_races::run_on_lab,
     },
 };
 // The scenarios import these from here.

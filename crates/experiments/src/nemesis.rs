@@ -34,8 +34,9 @@ use self::{
 };
 use crate::{Progress, STEP_TIMEOUT, ScenarioError, harness::teardown, until};
 use locklab_cli::{Config, FaultName, NemesisArgs, each_once};
+use locklab_lab_report::{LabReport, server_versions};
 use locklab_report::{
-    Part, Report, counted,
+    Claim, Part, Report, counted,
     timeline::{Shade, Span},
 };
 use locklab_shop::measure::clock;
@@ -53,27 +54,30 @@ pub struct Phase {
 }
 
 /// Runs the workload, and injects one fault after another.
-pub async fn run(config: &Config, args: &NemesisArgs) -> Result<Report, ScenarioError> {
+pub async fn run(config: &Config, args: &NemesisArgs) -> Result<LabReport, ScenarioError> {
     let progress = Progress::spinner("Starting the backends and Locklab instances");
     let (mut testbed, absent) =
         Testbed::open(config, &each_once(&args.lock), &args.faults()).await?;
     let workload = Arc::clone(&testbed.workload);
-    let servers = std::mem::take(&mut testbed.versions);
+    let servers = server_versions(std::mem::take(&mut testbed.versions));
     let strategies = counted(workload.strategies.len() as u64, "strategy", "strategies");
     let clients = counted(args.buyers.into(), "client", "clients");
-    let mut part = Part::new(format!(
-        "Chaos test of {strategies}, with {clients} per strategy. It uses {} Locklab instances, \
-         and runs for {:?}",
-        testbed::LOCKLABS,
-        args.duration
-    ));
+    let mut part = Part::new(
+        "chaos",
+        format!(
+            "Chaos test of {strategies}, with {clients} per strategy. It uses {} Locklab \
+             instances, and runs for {:?}",
+            testbed::LOCKLABS,
+            args.duration
+        ),
+    );
     for (_, reason) in absent {
-        part.unknown("every backend is available", reason);
+        part.unknown(Claim::new("backends-available", "every backend is available"), reason);
     }
     let available =
         workload.strategies.iter().map(|products| testbed.until_available(products.lock));
     for error in join_all(available).await.into_iter().filter_map(Result::err) {
-        part.unknown("every strategy is available", error);
+        part.unknown(Claim::new("strategies-available", "every strategy is available"), error);
     }
     renew(&workload, None).await?;
     let stop = CancellationToken::new();
@@ -135,14 +139,14 @@ pub async fn run(config: &Config, args: &NemesisArgs) -> Result<Report, Scenario
     }
     let is_complete = result.is_ok() && !config.stop.is_cancelled();
     if let Err(error) = result {
-        part.unknown("the scenario runs to completion", error);
+        part.unknown(Claim::completed(), error);
     }
     let mut report = Report { seed: Some(args.seed), servers, ..Report::new("nemesis") };
     report::write_report(&mut part, &workload, &records, &phases, &faults, is_complete);
     workload.settings.show(&mut part);
     report.parts.push(part);
     report.answer = Some(answer::answer(&report, &records, phases.len()));
-    Ok(report)
+    Ok(report.into())
 }
 
 /// The faults that can be injected here, and how many must occur: all that the user selected.
@@ -158,7 +162,7 @@ fn injectable_faults(
             && (is_defect || args.names_faults())
         {
             part.unknown(
-                "every fault can be injected",
+                Claim::new("faults-injectable", "every fault can be injected"),
                 format!("cannot inject `{}`: {why}", name.name()),
             );
         }

@@ -20,15 +20,14 @@ use super::{
     },
 };
 use locklab_cli::{Expect, OversellArgs};
+use locklab_lab_report::{LabReport, Run, RunEntry, chart, timeline::without_row_lock};
 use locklab_locks::{
     duration,
     fault::{Action, Fault},
     step::Step,
     wait::RetryOptions,
 };
-use locklab_report::{
-    Part, Picture, Report, Run, RunEntry, counted, picture::Group, timeline::from_history,
-};
+use locklab_report::{Part, Picture, counted, picture::Group};
 use locklab_shop::{
     mistake::Mistake,
     outcome::Outcome,
@@ -44,7 +43,7 @@ const ENTRIES_MAX: usize = 6;
 /// that makes no purchase wait.
 type Contention = RefCell<Vec<Option<f64>>>;
 
-pub async fn run(context: &RunContext, args: &OversellArgs) -> Result<Report, ScenarioError> {
+pub async fn run(context: &RunContext, args: &OversellArgs) -> Result<LabReport, ScenarioError> {
     let locks = args.strategies();
     let has_row_lock = |id: &StrategyId| {
         id.definition().family() == Family::LockFree && id.definition().locks_rows()
@@ -64,26 +63,26 @@ pub async fn run(context: &RunContext, args: &OversellArgs) -> Result<Report, Sc
     let show = async |harness: &Harness, lock, progress: &Progress| {
         sell(harness, args, lock, progress, &contention).await
     };
-    let mut report = context.run_per_strategy(settings, &locks, show).await?;
+    let mut results = context.run_per_strategy(settings, &locks, show).await?;
     if let Some(path) = &args.output {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         // Users' scripts rely on these file names.
-        output::write_runs(&mut report, |run, run_prefix| match locks.len() {
+        output::write_runs(&mut results, |run, run_prefix| match locks.len() {
             1 => path.with_file_name(format!("{run_prefix}{name}")),
             _ => path.with_file_name(format!("{}_{run_prefix}{name}", run.strategy)),
         });
     }
-    let has_oversold = report.runs.0.iter().any(|run| run.oversold);
+    let has_oversold = results.runs.iter().any(|run| run.oversold);
     // An interrupted run has another exit code.
     if has_oversold && matches!(args.expect, Expect::Exact) && !context.config.stop.is_cancelled() {
         let expect = if locks.len() == 1 { "oversell" } else { "listed" };
-        report.answer = Some(format!(
+        results.report.answer = Some(format!(
             "FAIL: the product was oversold, so the exit code is 1. To demonstrate an oversell on \
              purpose, add --expect={expect}."
         ));
     }
-    report.parts.push(comparison(&report.runs.0, &contention.into_inner(), locks.len()));
-    Ok(report)
+    results.report.parts.push(comparison(&results.runs, &contention.into_inner(), locks.len()));
+    Ok(results)
 }
 
 fn require_mistake(locks: &[StrategyId], mistake: Mistake) -> Result<(), ScenarioError> {
@@ -126,10 +125,15 @@ async fn sell(
     let misuse = args.mistake.map(|it| format!("with mistake={}, ", it.name())).unwrap_or_default();
     let work = duration::format(work);
     let load = format!("{misuse}{clients} {compete} for {stock}. The work takes {work}");
-    let mut part = Part::new(match args.skip_row_lock {
-        true => format!("{name}: without FOR UPDATE, {load}"),
-        false => format!("{name}: {load}, and the lock TTL is {ttl:?}"),
-    });
+    let (variant, conditions) = match args.skip_row_lock {
+        true => (".no-row-lock", format!("without FOR UPDATE, {load}")),
+        false => (
+            args.mistake.map_or("", |_| ".mistake"),
+            format!("{load}, and the lock TTL is {ttl:?}"),
+        ),
+    };
+    let mut part =
+        Part { id: format!("{name}{variant}").into(), ..Part::of_strategy(name, conditions) };
     let faults = args.skip_row_lock.then_some(SKIP_ROW_LOCK);
     let guarantee = match args.expect {
         Expect::Exact => Guarantee::Exact,
@@ -183,7 +187,7 @@ async fn sell(
         require_test(&mut part, &race, is_tested);
     }
     if args.skip_row_lock {
-        timeline = timeline.map(from_history::without_row_lock);
+        timeline = timeline.map(without_row_lock);
     }
     part.pictures.extend(timeline.map(Picture::Timeline));
     (part, runs)
@@ -213,8 +217,17 @@ fn print_entries(entries: &[RunEntry], names: &BuyerNames) {
 }
 
 fn comparison(runs: &[Run], contention: &[Option<f64>], strategies: usize) -> Part {
-    let mut part = Part::new("Results by strategy");
-    let columns = ["strategy", "requests", "sold", "sold out", "busy", "other", "contention", "ms"];
+    let mut part = Part::new("comparison", "Results by strategy");
+    let columns = [
+        ("strategy", "strategy"),
+        ("requests", "requests"),
+        ("sold", "sold"),
+        ("sold-out", "sold out"),
+        ("busy", "busy"),
+        ("other", "other"),
+        ("contention", "contention"),
+        ("duration-ms", "ms"),
+    ];
     let outcome_row = |(run, contention): (&Run, &Option<f64>)| {
         let sold_out = run.count(Outcome::SoldOut);
         let busy = run.count(Outcome::Busy);
@@ -233,21 +246,28 @@ fn comparison(runs: &[Run], contention: &[Option<f64>], strategies: usize) -> Pa
         true => "Purchase outcomes (with several processes, contention is a lower bound)",
         false => "Purchase outcomes",
     };
-    part.table(title, &columns, runs.iter().zip(contention).map(outcome_row).collect());
-    let columns = ["strategy", "stock", "sold", "left", "oversold", "lost updates"];
+    part.table("outcomes", title, &columns, runs.iter().zip(contention).map(outcome_row).collect());
+    let columns = [
+        ("strategy", "strategy"),
+        ("stock", "stock"),
+        ("sold", "sold"),
+        ("left", "left"),
+        ("oversold", "oversold"),
+        ("lost-updates", "lost updates"),
+    ];
     let counted = |run: &Run| {
         let units =
             [run.initial_stock, run.sold, run.final_stock, run.units_oversold, run.lost_updates];
         let units = units.iter().map(i64::to_string);
         [run.strategy.to_owned()].into_iter().chain(units).collect()
     };
-    part.table("Units sold and left", &columns, runs.iter().map(counted).collect());
+    part.table("units", "Units sold and left", &columns, runs.iter().map(counted).collect());
     let groups = |sample: fn(&Run) -> Vec<f64>| {
         let mut groups: Vec<Group> = Vec::new();
         for run in runs {
             match groups.iter_mut().find(|group| group.name == run.strategy) {
                 Some(group) => group.samples.extend(sample(run)),
-                None => groups.push(Group::new(run.strategy, sample(run))),
+                None => groups.push(chart::group(run.strategy, sample(run))),
             }
         }
         groups

@@ -23,6 +23,7 @@ use crate::{
     record_versions,
 };
 use locklab_cli::{Config, PartName, PartitionArgs};
+use locklab_lab_report::{LabReport, server_versions};
 use locklab_report::{Part, Report};
 use locklab_shop::{
     backends::version::ServerVersion,
@@ -89,7 +90,7 @@ fn ended_early(receipt: &Receipt, step: &str) -> ScenarioError {
 }
 
 /// Runs the selected parts.
-pub async fn run(config: &Config, args: &PartitionArgs) -> Result<Report, ScenarioError> {
+pub async fn run(config: &Config, args: &PartitionArgs) -> Result<LabReport, ScenarioError> {
     if !args.restart_delay.is_zero() && args.restart_delay < args.ttl {
         let text = "--restart-delay is shorter than --ttl, so a lock could outlast the delay. Set \
             --restart-delay to 0, or to at least the TTL";
@@ -101,8 +102,8 @@ pub async fn run(config: &Config, args: &PartitionArgs) -> Result<Report, Scenar
     let context = Context { config, args, servers: &servers };
     let run_one = async |name, part: &mut Part| run_part(&context, name, part).await;
     report.parts = run_parts(config, (&args.parts, args.runs), title, run_one).await?;
-    report.servers = servers.into_inner();
-    Ok(report)
+    report.servers = server_versions(servers.into_inner());
+    Ok(report.into())
 }
 
 /// Runs one part once.

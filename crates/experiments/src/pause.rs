@@ -19,8 +19,12 @@ use super::{
     },
 };
 use locklab_cli::{PauseArgs, each_once};
+use locklab_lab_report::{LabReport, Run, RunEntry};
 use locklab_locks::step::Step;
-use locklab_report::{Part, Picture, Report, Run, RunEntry, counted, timeline::Mark};
+use locklab_report::{
+    Claim, Part, Picture, counted,
+    timeline::{Mark, Meaning},
+};
 use locklab_shop::{
     order::Order,
     outcome::Outcome,
@@ -61,18 +65,25 @@ impl LateWrite {
         }
     }
 
-    fn claim(self) -> &'static str {
+    fn claim(self) -> Claim {
         match self {
-            Self::Accepted => {
-                "the paused buyer's stale write is accepted, so the product is oversold"
-            }
-            Self::Refused => "the paused buyer's stale write is rejected, so there is no oversell",
-            Self::Harmless => "only one of the two buyers gets the unit, so there is no oversell",
+            Self::Accepted => Claim::new(
+                "stale-write-accepted",
+                "the paused buyer's stale write is accepted, so the product is oversold",
+            ),
+            Self::Refused => Claim::new(
+                "stale-write-rejected",
+                "the paused buyer's stale write is rejected, so there is no oversell",
+            ),
+            Self::Harmless => Claim::new(
+                "sold-once",
+                "only one of the two buyers gets the unit, so there is no oversell",
+            ),
         }
     }
 }
 
-pub async fn run(context: &RunContext, args: &PauseArgs) -> Result<Report, ScenarioError> {
+pub async fn run(context: &RunContext, args: &PauseArgs) -> Result<LabReport, ScenarioError> {
     let ttl = args.ttl;
     let locks = each_once(&args.lock);
     let settings = ("pause", RECORDS, Some(args.run.seed));
@@ -80,10 +91,10 @@ pub async fn run(context: &RunContext, args: &PauseArgs) -> Result<Report, Scena
         .run_per_strategy(settings, &locks, async |harness, lock, progress| {
             let name = lock.name();
             let title = format!(
-                "{name}: the first buyer is paused just before it writes the stock. The lock TTL \
-                 is {ttl:?}"
+                "the first buyer is paused just before it writes the stock. The lock TTL is \
+                     {ttl:?}"
             );
-            let mut part = Part::new(title);
+            let mut part = Part::of_strategy(name, title);
             let mut runs = Vec::new();
             if !harness.allows_ttl(lock, ttl, &mut part, LateWrite::of(lock).claim()) {
                 return (part, runs);
@@ -144,7 +155,7 @@ fn picture(final_state: &FinalState, stale: &RunEntry, done: [(char, u64); 2]) -
         // Later marks are drawn over earlier ones, and the marks of the purchase matter more.
         lane.marks.splice(0..0, done.map(|(letter, at_ns)| Mark { at_ns, letter }));
     }
-    timeline.letters.extend([('S', "paused"), ('C', "resumes")]);
+    timeline.letters.extend([('S', Meaning::PAUSED), ('C', Meaning::RESUMES)]);
     Some(Picture::Timeline(timeline))
 }
 
@@ -174,8 +185,10 @@ fn judge(
     if lock.definition().has_lock() && late_write != LateWrite::Harmless {
         let stale_holders = final_state.verdict.overlaps.beliefs;
         let overlaps = counted(stale_holders, "period", "periods");
-        let claim =
-            "the lock expires during the pause, so both buyers think that they hold the lock";
+        let claim = Claim::new(
+            "stale-holder",
+            "the lock expires during the pause, so both buyers think that they hold the lock",
+        );
         let observed = format!(
             "the audit found {overlaps} in which two buyers assumed that they held the lock"
         );

@@ -8,10 +8,11 @@ use tokio::time::Duration;
 
 use super::{Harness, RunContext, ScenarioError, harness::untested::Tested};
 use locklab_cli::{Pitfall, PitfallsArgs, each_once};
+use locklab_lab_report::{LabReport, Run, RunEntry};
 use locklab_locks::lock::holders::Holder;
 use locklab_report::{
-    Part, Report, Run, RunEntry, Timeline,
-    timeline::{Lane, Mark},
+    Claim, Part, Report, Timeline,
+    timeline::{Lane, Mark, Meaning},
 };
 use locklab_shop::{
     product::Product,
@@ -36,9 +37,9 @@ struct Trial<'a> {
     tested: &'a Tested,
 }
 
-pub async fn run(context: &RunContext, args: &PitfallsArgs) -> Result<Report, ScenarioError> {
+pub async fn run(context: &RunContext, args: &PitfallsArgs) -> Result<LabReport, ScenarioError> {
     let seed = Some(args.run.seed);
-    let mut all = Report { seed, ..Report::new(NAME) };
+    let mut all = LabReport::from(Report { seed, ..Report::new(NAME) });
     let tested = Tested::default();
     for pitfall in each_once(&args.parts) {
         let locks = each_once(&args.lock);
@@ -51,13 +52,9 @@ pub async fn run(context: &RunContext, args: &PitfallsArgs) -> Result<Report, Sc
             })
             .await?;
         // A pitfall that was skipped after a signal has no server versions.
-        if !report.servers.is_empty() {
-            all.servers = report.servers;
-        }
-        all.parts.extend(report.parts);
-        all.runs.0.extend(report.runs.0);
+        all.append(report);
     }
-    tested.disclose(&mut all, "no buyer found the lock held");
+    tested.disclose(&mut all.report, "no buyer found the lock held");
     Ok(all)
 }
 
@@ -76,9 +73,11 @@ async fn run_part(
         }
     };
     let name = lock.name();
-    let mut part = Part::new(format!("{name}: the {FIRST} {fault}. Its lock TTL is {ttl:?}"));
+    let id = format!("{}.{name}", locklab_cli::name(&pitfall)).into();
+    let conditions = format!("the {FIRST} {fault}. Its lock TTL is {ttl:?}");
+    let mut part = Part { id, ..Part::of_strategy(name, conditions) };
     let mut runs = Vec::new();
-    if !harness.allows_ttl(lock, ttl, &mut part, "the scenario runs to completion") {
+    if !harness.allows_ttl(lock, ttl, &mut part, Claim::completed()) {
         return (part, runs);
     }
     for number in 1..=args.run.runs {
@@ -120,24 +119,24 @@ impl Trial<'_> {
 }
 
 /// Adds a mark to a buyer's lane. A buyer that the history shows with no lease gets a new lane.
-fn mark(timeline: &mut Timeline, buyer: &str, at_ns: u64, (letter, label): (char, &'static str)) {
+fn mark(timeline: &mut Timeline, buyer: &str, at_ns: u64, (letter, meaning): (char, Meaning)) {
     let mark = Mark { at_ns, letter };
     match timeline.lanes.iter_mut().find(|lane| lane.name == buyer) {
         Some(lane) => lane.marks.push(mark),
         None => {
-            timeline.lanes.push(Lane { name: buyer.to_owned(), spans: vec![], marks: vec![mark] });
+            timeline.lanes.push(Lane::new(buyer, vec![], vec![mark]));
         }
     }
     timeline.until_ns = timeline.until_ns.max(at_ns);
-    if !timeline.letters.contains(&(letter, label)) {
-        timeline.letters.push((letter, label));
+    if !timeline.letters.contains(&(letter, meaning)) {
+        timeline.letters.push((letter, meaning));
     }
 }
 
 /// Marks when a buyer began to wait for the lock and, if it never got it, when it gave up.
 fn mark_wait(timeline: &mut Timeline, buyer: &str, entry: &RunEntry) {
-    mark(timeline, buyer, entry.began_ns, ('.', "waiting"));
+    mark(timeline, buyer, entry.began_ns, ('.', Meaning::WAITING));
     if !entry.lock_acquired {
-        mark(timeline, buyer, entry.ended_ns, ('G', "gives up"));
+        mark(timeline, buyer, entry.ended_ns, ('G', Meaning::event("gives up", "{who} gives up")));
     }
 }

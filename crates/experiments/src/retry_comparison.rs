@@ -14,13 +14,14 @@ use super::{
     },
 };
 use locklab_cli::{Config, RetryArgs};
+use locklab_lab_report::{LabReport, Run, RunEntry, chart};
 use locklab_locks::{
     duration::TIME_MAX,
     wait::{RetryOptions, RetryPolicy},
 };
 use locklab_report::{
-    CheckResult, Part, Picture, Report, Run, RunEntry, counted,
-    picture::{Curve, Curves, Group},
+    CheckResult, Part, Picture, Report, counted,
+    picture::{Curve, Curves},
     summary::Summary,
 };
 use locklab_shop::{measure::sample, strategy::StrategyId};
@@ -28,9 +29,9 @@ use locklab_shop::{measure::sample, strategy::StrategyId};
 /// The time allowed for all attempts of a buyer, excluding the delays between them.
 const ATTEMPTS_ALLOWANCE: Duration = Duration::from_secs(45);
 
-pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioError> {
+pub async fn run(config: &Config, args: &RetryArgs) -> Result<LabReport, ScenarioError> {
     if config.stop.is_cancelled() {
-        return Ok(Report::new("retry"));
+        return Ok(Report::new("retry").into());
     }
     let lock = args.lock;
     let harness = Harness::open(config, &[lock], args.concurrency).await?;
@@ -41,12 +42,14 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioEr
         Some(wait) if args.max_retries == u32::MAX => format!("{wait:?} of waiting"),
         _ => counted(args.max_retries.into(), "retry", "retries"),
     };
-    let mut part = Part::new(format!(
-        "{}: {}, {} in stock, up to {limit} each (TTL {ttl:?})",
+    let mut part = Part::of_strategy(
         lock.name(),
-        race::describe_clients(concurrency, args.processes, ["client", "clients"]),
-        counted(stock, "unit", "units"),
-    ));
+        format!(
+            "{}, {} in stock, up to {limit} each (TTL {ttl:?})",
+            race::describe_clients(concurrency, args.processes, ["client", "clients"]),
+            counted(stock, "unit", "units"),
+        ),
+    );
     let raced = race(args, lock, most_demanding_policy(args.policies(), args.processes));
     let guarantee = Guarantee::listed(&raced).in_benchmark(lock.definition());
     // A strategy that ignores the retry policy would only rank the noise.
@@ -54,6 +57,7 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioEr
     let policies =
         Vec::from_iter(args.policies().take(if uses_retry_policy { usize::MAX } else { 1 }));
     let mut is_tested = false;
+    let mut runs = Vec::new();
     if harness.allows_ttl(lock, ttl, &mut part, guarantee.claim()) {
         let rounds = u64::from(args.run.runs) * policies.len() as u64;
         let bar = Progress::bar(rounds, "Comparing retry policies");
@@ -80,15 +84,15 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioEr
                 let retry = policy.name();
                 let processes = args.processes;
                 let run = Run { run: number, races, retry, processes, ..final_state.run(entries) };
-                report.runs.0.push(run);
+                runs.push(run);
             }
         }
-        if !report.runs.0.is_empty() {
-            judge(&mut part, guarantee, &raced, &report.runs.0);
+        if !runs.is_empty() {
+            judge(&mut part, guarantee, &raced, &runs);
             require_test(&mut part, &raced, is_tested);
-            show(&mut part, args, &report.runs.0);
+            show(&mut part, args, &runs);
             settings.show(&mut part);
-            report.answer = winner(&by_policy(args, &report.runs.0));
+            report.answer = winner(&by_policy(args, &runs));
             if !uses_retry_policy && part.checks.iter().all(|it| it.result == CheckResult::Passed) {
                 let name = lock.name();
                 report.answer = Some(format!("No winner: `{name}` ignores the retry policy."));
@@ -97,7 +101,7 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<Report, ScenarioEr
     }
     harness.close().await;
     report.parts.push(part);
-    Ok(report)
+    Ok(LabReport { runs, ..report.into() })
 }
 
 /// The race in which buyers follow this policy.
@@ -159,16 +163,29 @@ fn winner(policies: &[PolicyRuns<'_>]) -> Option<String> {
 /// Adds the table and charts of all policies to a part.
 fn show(part: &mut Part, args: &RetryArgs, runs: &[Run]) {
     let values = by_policy(args, runs);
-    let columns =
-        ["retry", "total ms", "sold", "retries", "p50 ms", "max ms", "stddev ms", "fairness"];
+    let columns = [
+        ("retry", "retry"),
+        ("total-ms", "total ms"),
+        ("sold", "sold"),
+        ("retries", "retries"),
+        ("p50-ms", "p50 ms"),
+        ("max-ms", "max ms"),
+        ("stddev-ms", "stddev ms"),
+        ("fairness", "fairness"),
+    ];
     let title = "Retry policies. Total time and units sold are medians over runs. The retries \
         column is the mean per client. The p50 and max columns are lock wait times. Stddev and \
         fairness (Jain's index) describe the latency of all purchases";
-    part.table(title, &columns, values.iter().map(PolicyRuns::row).collect());
+    part.table("policies", title, &columns, values.iter().map(PolicyRuns::row).collect());
     for policy in &values {
-        part.measure(format!("retry={}: total time", policy.name), "ms", policy.durations_ms());
+        part.measure(
+            format!("total-time.{}", policy.name),
+            format!("retry={}: total time", policy.name),
+            "ms",
+            policy.durations_ms(),
+        );
     }
-    let waits = values.iter().map(|it| Group::new(it.name, it.values(|entry| entry.wait_ms)));
+    let waits = values.iter().map(|it| chart::group(it.name, it.values(|entry| entry.wait_ms)));
     part.pictures.push(Picture::distribution("Lock wait time", "ms", waits.collect()));
     part.pictures.push(Picture::Lines(Curves {
         title: "Cumulative retries of completed purchases (first run)".to_owned(),
@@ -229,7 +246,7 @@ impl PolicyRuns<'_> {
             sum += retries;
             (at_ns.saturating_sub(began_ns) as f64 / 1e6, f64::from(sum))
         });
-        Curve { name: self.name.to_owned(), points: points.collect() }
+        chart::curve(self.name, points.collect())
     }
 }
 
@@ -276,7 +293,7 @@ mod tests {
         };
         let tally = Tally { initial: 1, stock: 0, sold: 1 };
         let run = Run::new("safe", &tally, json!({ "ok": true }), Vec::new());
-        let mut part = Part::new("stopped after the first race");
+        let mut part = Part::new("test", "stopped after the first race");
         show(&mut part, &args, &[Run { retry: RetryPolicy::Fixed.name(), ..run }]);
         let rows: Vec<&str> = part.tables[0].rows.iter().map(|row| &*row[0]).collect();
         assert_eq!(rows, [RetryPolicy::Fixed.name()]);

@@ -4,13 +4,14 @@ use super::{
     RunContext, ScenarioError, crash, deadlock, harness::output, oversell, retry_comparison,
 };
 use locklab_cli::{Config, RunAllArgs};
+use locklab_lab_report::LabReport;
 use locklab_report::{CheckResult, Report};
 
-pub async fn run(config: &Config, args: &RunAllArgs) -> Result<Report, ScenarioError> {
+pub async fn run(config: &Config, args: &RunAllArgs) -> Result<LabReport, ScenarioError> {
     if let Some(folder) = &args.output {
         output::check_output(&folder.join("oversell.json"))?;
     }
-    let mut all = Report { seed: Some(args.run.seed), ..Report::new("run-all") };
+    let mut all = LabReport::from(Report { seed: Some(args.run.seed), ..Report::new("run-all") });
     let processes = format!("--processes={}", args.processes);
     // Show only the totals, not each purchase.
     let race = ["--lock=none,naive,safe", "--expect=listed", "--quiet", &processes];
@@ -25,21 +26,21 @@ pub async fn run(config: &Config, args: &RunAllArgs) -> Result<Report, ScenarioE
     let policies = ["--retry=fixed,exponential,jitter", &processes];
     let sorted = ["--mitigate"];
     let slow = ["--ttl-edge", "--ttl=1s"];
-    for (mut report, flags) in [
-        (sold, &race[..]),
-        (deadlock::run(context, &args.with(&[])?).await?, &[]),
-        (deadlock::run(context, &args.with(&sorted)?).await?, &sorted),
-        (crash::run(context, &args.with(&[])?).await?, &[]),
-        (crash::run(context, &args.with(&slow)?).await?, &slow),
-        (retry_comparison::run(config, &args.with(&policies)?).await?, &policies),
+    for (prefix, mut results, flags) in [
+        ("oversell", sold, &race[..]),
+        ("deadlock", deadlock::run(context, &args.with(&[])?).await?, &[]),
+        ("deadlock-mitigated", deadlock::run(context, &args.with(&sorted)?).await?, &sorted),
+        ("crash", crash::run(context, &args.with(&[])?).await?, &[]),
+        ("ttl-edge", crash::run(context, &args.with(&slow)?).await?, &slow),
+        ("retry", retry_comparison::run(config, &args.with(&policies)?).await?, &policies),
     ] {
-        add_command_to_checks(&mut report, flags);
-        // Scenarios skipped after a signal have no server versions.
-        if !report.servers.is_empty() {
-            all.servers = report.servers;
+        add_command_to_checks(&mut results.report, flags);
+        for part in results.report.parts.iter_mut().filter(|part| part.strategy.is_some()) {
+            part.id = format!("{prefix}.{}", part.id.as_str()).into();
         }
-        all.parts.extend(report.parts);
-        all.runs.0.extend(report.runs.0);
+        // No single scenario answers for the whole run.
+        results.report.answer = None;
+        all.append(results);
     }
     Ok(all)
 }
@@ -56,16 +57,16 @@ fn add_command_to_checks(report: &mut Report, flags: &[&str]) {
 
 #[cfg(test)]
 mod tests {
-    use locklab_report::Part;
+    use locklab_report::{Claim, Part};
 
     use super::*;
 
     #[test]
     fn an_unmet_check_names_the_command_that_has_its_flags() {
-        let mut part = Part::new("safe");
-        part.check("met", "sold", true);
-        part.check("failed", "Raise --ttl", false);
-        part.unknown("inconclusive", "Raise --ttl.");
+        let mut part = Part::new("test", "safe");
+        part.check(Claim::new("test", "met"), "sold", true);
+        part.check(Claim::new("test", "failed"), "Raise --ttl", false);
+        part.unknown(Claim::new("test", "inconclusive"), "Raise --ttl.");
         let mut report = Report { parts: vec![part], ..Report::new("crash") };
         add_command_to_checks(&mut report, &["--ttl-edge"]);
         let seen: Vec<&str> = report.parts[0].checks.iter().map(|it| &*it.seen).collect();

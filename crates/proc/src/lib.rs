@@ -1,10 +1,12 @@
-//! Process and machine statistics from `/proc`. On other systems, every value is unknown.
+//! Process and machine statistics from `/proc`, and the revision of the build. On other systems
+//! than Linux, every statistic is unknown.
 
 #[cfg(target_os = "linux")]
 mod open_file;
 #[cfg_attr(target_os = "linux", path = "linux.rs")]
 #[cfg_attr(not(target_os = "linux"), path = "unsupported.rs")]
 mod platform;
+pub mod revision;
 
 #[cfg(target_os = "linux")]
 pub use open_file::may_be_open;

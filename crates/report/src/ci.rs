@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use crate::{CheckResult, Report};
+use crate::{Check, CheckResult, Report};
 
 /// How a test case ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -51,7 +51,8 @@ impl Case {
             CheckResult::Inconclusive => Status::Inconclusive,
             CheckResult::Failed => Status::Failed,
         };
-        report.checks().map(|it| Self::new(&it.claim, status(it.result), &it.seen)).collect()
+        let case = |it: &Check| Self::new(it.full_claim(), status(it.result), it.seen_with_fix());
+        report.checks().map(case).collect()
     }
 }
 

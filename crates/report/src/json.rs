@@ -1,15 +1,16 @@
-//! The JSON of a report: its fields, and the stable id of each item. An undeclared id is `null`.
+//! The JSON of a report. Scripts read its members, so their names stay.
 
 use std::collections::BTreeMap;
 
 use serde::{Serialize, Serializer};
 use serde_json::Value;
 
-use super::{Check, Figure, Host, LockOutcome, Part, Picture, Report, Runs, Table, ids::Ids};
-use locklab_shop::backends::version::ServerVersion;
+use super::{
+    Check, CheckResult, Figure, Host, Id, LockOutcome, Part, Picture, Report, ServerVersion, Table,
+};
 
 #[derive(Serialize)]
-struct ReportJson<'a> {
+struct ReportJson<'a, M> {
     scenario: &'a str,
     version: &'a str,
     commit: &'a str,
@@ -19,49 +20,37 @@ struct ReportJson<'a> {
     servers: &'a [ServerVersion],
     #[serde(skip_serializing_if = "Option::is_none")]
     answer: Option<&'a str>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    scope: Option<String>,
     #[serde(flatten)]
-    runs: &'a Runs,
-    parts: Vec<PartJson<'a>>,
+    members: M,
+    parts: &'a [Part],
 }
 
 #[derive(Serialize)]
 struct PartJson<'a> {
-    id: Option<String>,
-    title: &'a str,
+    id: &'a Id,
+    title: String,
     locks: &'a BTreeMap<String, LockOutcome>,
-    checks: Vec<WithId<'a, Check>>,
-    figures: Vec<WithId<'a, Figure>>,
-    tables: Vec<TableJson<'a>>,
+    checks: &'a [Check],
+    figures: &'a [Figure],
+    tables: &'a [Table],
     pictures: &'a [Picture],
     evidence: &'a [Value],
 }
 
 #[derive(Serialize)]
-struct WithId<'a, T> {
-    id: Option<String>,
-    #[serde(flatten)]
-    item: &'a T,
+struct CheckJson<'a> {
+    id: &'a Id,
+    claim: String,
+    seen: String,
+    met: CheckResult,
 }
 
-#[derive(Serialize)]
-struct TableJson<'a> {
-    id: Option<String>,
-    /// In the order of `columns`, which scripts read as an array of strings.
-    column_ids: Vec<Option<String>>,
-    #[serde(flatten)]
-    table: &'a Table,
-}
-
-impl Serialize for Report {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let Self { scenario, version, commit, timestamp, seed, host, servers, answer, runs, parts } =
-            self;
-        let ids = Ids::of(scenario);
-        let seed = *seed;
-        let answer = answer.as_deref();
-        let parts = parts.iter().map(|part| PartJson::new(part, &ids)).collect();
+impl Report {
+    /// The JSON of this report, with further members before its parts.
+    pub fn json_with(&self, members: impl Serialize) -> impl Serialize {
+        let Self { scenario, version, commit, timestamp, host, servers, parts, .. } = self;
+        let seed = self.seed;
+        let answer = self.answer.as_deref();
         ReportJson {
             scenario,
             version,
@@ -71,39 +60,32 @@ impl Serialize for Report {
             host,
             servers,
             answer,
-            scope: self.scope(),
-            runs,
+            members,
             parts,
         }
-        .serialize(serializer)
     }
 }
 
-impl<'a> PartJson<'a> {
-    fn new(part: &'a Part, ids: &Ids) -> Self {
-        let Part { title, locks, checks, figures, tables, pictures, evidence, is_detail: _ } = part;
-        Self {
-            id: ids.part(title),
-            title,
-            locks,
-            checks: checks.iter().map(|item| WithId { id: ids.check(&item.claim), item }).collect(),
-            figures: figures
-                .iter()
-                .map(|item| WithId { id: ids.figure(&item.name), item })
-                .collect(),
-            tables: tables.iter().map(|table| TableJson::new(table, ids)).collect(),
-            pictures,
-            evidence,
-        }
+impl Serialize for Report {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        self.json_with(()).serialize(serializer)
     }
 }
 
-impl<'a> TableJson<'a> {
-    fn new(table: &'a Table, ids: &Ids) -> Self {
-        let id = ids.table(&table.title);
-        let column_ids =
-            table.columns.iter().map(|name| ids.column(id.as_deref()?, name)).collect();
-        Self { id, column_ids, table }
+impl Serialize for Part {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let Self { id, locks, checks, figures, tables, pictures, evidence, .. } = self;
+        let title = self.full_title();
+        PartJson { id, title, locks, checks, figures, tables, pictures, evidence }
+            .serialize(serializer)
+    }
+}
+
+impl Serialize for Check {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let claim = self.full_claim();
+        CheckJson { id: &self.claim.id, claim, seen: self.seen_with_fix(), met: self.result }
+            .serialize(serializer)
     }
 }
 
@@ -112,29 +94,32 @@ mod tests {
     use serde_json::json;
 
     use super::*;
+    use crate::Claim;
 
     #[test]
     fn items_have_ids_beside_their_fields() {
-        let mut part = Part::new("postgres-row: 8 clients");
-        part.check("every run is measured", "all were", true);
-        part.check("an undeclared claim", "it holds", true);
-        part.measure("retry=jitter: throughput", "units/s", vec![1.5]);
-        part.table("Ledger totals over all runs", &["strategy", "lost updates"], Vec::new());
+        let mut part = Part::of_strategy("postgres-row", "8 clients");
+        part.check(Claim::control("blocked", "it blocks"), "it did", true);
+        part.name_run(2, 0);
+        part.fail(Claim::named("race", "it is atomic"), "both entered.", "Use NX.");
+        part.measure("throughput.jitter", "retry=jitter: throughput", "units/s", vec![1.5]);
+        let columns = [("strategy", "strategy"), ("lost-updates", "lost updates")];
+        part.table("totals", "Ledger totals", &columns, Vec::new());
         let report = json!(Report { parts: vec![part], ..Report::new("compare") });
         let expected = json!([{
             "id": "postgres-row",
             "title": "postgres-row: 8 clients",
             "locks": {},
             "checks": [
-                { "id": "runs-measured", "claim": "every run is measured", "seen": "all were", "met": "yes" },
-                { "id": null, "claim": "an undeclared claim", "seen": "it holds", "met": "yes" },
+                { "id": "blocked", "claim": "run 2: control: it blocks", "seen": "it did", "met": "yes" },
+                { "id": "race", "claim": "race: it is atomic", "seen": "both entered. Fix: Use NX.", "met": "no" },
             ],
             "figures": [
                 { "id": "throughput.jitter", "name": "retry=jitter: throughput", "unit": "units/s", "samples": [1.5] },
             ],
             "tables": [{
                 "id": "totals",
-                "title": "Ledger totals over all runs",
+                "title": "Ledger totals",
                 "column_ids": ["strategy", "lost-updates"],
                 "columns": ["strategy", "lost updates"],
                 "rows": [],

@@ -1,21 +1,18 @@
-//! Scenario reports, rendered as terminal text, JSON or HTML.
+//! Reports as terminal text, JSON, HTML and JUnit XML. It knows no strategy: `locklab-lab-report`
+//! supplies what depends on one.
 
+mod check;
 pub mod ci;
-mod export;
 mod headline;
 pub mod html;
-mod ids;
+mod id;
 mod json;
 pub mod picture;
 mod plural;
 pub mod provenance;
-mod purchase_record;
-mod race_run;
 mod safety_result;
-mod schedule;
-mod scope;
 mod section;
-mod sentence;
+pub mod sentence;
 mod subject;
 pub mod summary;
 pub mod svg;
@@ -26,23 +23,21 @@ mod word_wrap;
 
 use std::collections::BTreeMap;
 
+use self::subject::Subject;
 pub use self::{
-    headline::{Headline, called},
+    check::{Check, CheckResult, Claim},
+    headline::{Headline, Overview, quoted},
+    id::Id,
     picture::Picture,
     plural::counted,
-    provenance::Host,
-    purchase_record::RunEntry,
-    race_run::{Run, Runs, numbers},
+    provenance::{Host, ServerVersion},
     safety_result::LockOutcome,
-    section::{Check, CheckResult, Figure, Part},
+    section::{Figure, Part},
     svg::narrow,
-    table::Table,
+    table::{Column, Table},
     timeline::Timeline,
 };
-use self::{ids::Ids, subject::Subject};
-#[doc(hidden)]
-pub use locklab_shop::backends::version::ServerVersion;
-use locklab_shop::measure::revision;
+use locklab_proc::revision;
 
 /// The results of a scenario.
 #[derive(Debug)]
@@ -64,8 +59,8 @@ pub struct Report {
     /// The answer to the user's question, in a sentence. `None` if the lock outcomes are the
     /// answer.
     pub answer: Option<String>,
-    /// Every purchase, in scenarios that race buyers.
-    pub runs: Runs,
+    /// The names that keep their case at the start of a sentence.
+    pub identifiers: Vec<&'static str>,
     /// The parts of the scenario, in the order in which they ran.
     pub parts: Vec<Part>,
 }
@@ -83,7 +78,7 @@ impl Report {
             host: Host::this(),
             servers: Vec::new(),
             answer: None,
-            runs: Runs::default(),
+            identifiers: Vec::new(),
             parts: Vec::new(),
         }
     }
@@ -95,16 +90,10 @@ impl Report {
         }
     }
 
-    /// The part with this stable id.
-    fn part(&self, id: &str) -> Option<&Part> {
-        let ids = Ids::of(self.scenario);
-        self.parts.iter().find(|part| ids.part(&part.title).as_deref() == Some(id))
-    }
-
-    /// The table with this stable id, in one of the parts.
-    fn table<'a>(&self, part: &'a Part, id: &str) -> Option<&'a Table> {
-        let ids = Ids::of(self.scenario);
-        part.tables.iter().find(|table| ids.table(&table.title).as_deref() == Some(id))
+    /// The part with this id.
+    #[must_use]
+    pub fn find_part(&self, id: &str) -> Option<&Part> {
+        self.parts.iter().find(|part| part.id == id)
     }
 
     fn checks(&self) -> impl Iterator<Item = &Check> {
@@ -143,15 +132,15 @@ impl Report {
     /// The lock outcomes, worst first, each with the names of its locks. A lock appears several
     /// times if its outcome differs between parts.
     #[must_use]
-    pub fn locks(&self) -> Vec<(LockOutcome, String)> {
-        let mut outcome: BTreeMap<LockOutcome, Vec<&str>> = BTreeMap::new();
-        for (name, what) in self.parts.iter().flat_map(|part| &part.locks) {
-            let names = outcome.entry(*what).or_default();
+    pub fn locks(&self) -> Vec<(LockOutcome, Vec<&str>)> {
+        let mut locks: BTreeMap<LockOutcome, Vec<&str>> = BTreeMap::new();
+        for (name, outcome) in self.parts.iter().flat_map(|part| &part.locks) {
+            let names = locks.entry(*outcome).or_default();
             if !names.contains(&name.as_str()) {
                 names.push(name);
             }
         }
-        outcome.into_iter().rev().map(|(what, names)| (what, names.join(", "))).collect()
+        locks.into_iter().rev().collect()
     }
 
     /// Seed, version, time, machine and servers, in one line.
@@ -174,11 +163,11 @@ impl Report {
 mod tests {
     use super::*;
 
-    pub(crate) fn report(result: &[CheckResult]) -> Report {
-        let mut part = Part::new("a part");
-        for &result in result {
-            part.checks.push(Check { claim: "it holds".to_owned(), seen: "so".to_owned(), result });
-        }
+    pub(crate) fn report(results: &[CheckResult]) -> Report {
+        let check =
+            |result: &CheckResult| Check::new(Claim::new("holds", "it holds"), "so", *result);
+        let part =
+            Part { checks: results.iter().map(check).collect(), ..Part::new("part", "a part") };
         Report { parts: vec![part], ..Report::new("test") }
     }
 

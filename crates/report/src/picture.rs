@@ -52,13 +52,19 @@ pub struct Group {
     pub name: String,
     /// All samples, in any order.
     pub samples: Vec<f64>,
+    /// The style of its line. `None`: the chart chooses one.
+    #[serde(skip)]
+    pub style: Option<LineStyle>,
+    /// Whether its bar is marked, because it measures a lock that can oversell.
+    #[serde(skip)]
+    pub is_unsafe: bool,
 }
 
 impl Group {
     /// A group with these samples.
     #[must_use]
     pub fn new(name: &str, samples: Vec<f64>) -> Self {
-        Self { name: name.to_owned(), samples }
+        Self { name: name.to_owned(), samples, style: None, is_unsafe: false }
     }
 }
 
@@ -85,6 +91,26 @@ pub struct Curve {
     /// The points, from left to right. In [`Curves`], the line passes through the median of points
     /// with the same x, and a whisker shows their range.
     pub points: Vec<(f64, f64)>,
+    /// `None`: the chart chooses a style.
+    #[serde(skip)]
+    pub style: Option<LineStyle>,
+}
+
+impl Curve {
+    /// A line through these points.
+    #[must_use]
+    pub fn new(name: &str, points: Vec<(f64, f64)>) -> Self {
+        Self { name: name.to_owned(), points, style: None }
+    }
+}
+
+/// The style of a line that looks the same in every chart.
+#[derive(Debug, Clone, Copy)]
+pub struct LineStyle {
+    /// A CSS colour.
+    pub colour: &'static str,
+    /// Selects one of a few dash patterns, which repeat. 0 is a solid line.
+    pub pattern: usize,
 }
 
 /// A time series that ends now.

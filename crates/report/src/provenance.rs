@@ -1,15 +1,21 @@
-//! The host and time of a report, so that readers can assess and reproduce its figures.
+//! The host, servers and time of a report, so that readers can assess and reproduce its figures.
 
 use std::thread;
 
 use serde::Serialize;
-use tracing_subscriber::fmt::{
-    format::Writer,
-    time::{FormatTime, SystemTime},
-};
+use time::{UtcDateTime, format_description::well_known::Rfc3339};
 
 use super::plural::counted;
-use locklab_shop::measure::proc;
+use locklab_proc as proc;
+
+/// The product and version of a server that a scenario used.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ServerVersion {
+    /// The kind of server.
+    pub backend: &'static str,
+    /// The product and its version; with several servers, of each.
+    pub version: String,
+}
 
 /// The machine on which a scenario ran. Unknown values are `None`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -57,8 +63,6 @@ impl Host {
 
 /// The time now, to the second, in the format of RFC 3339.
 pub fn now() -> String {
-    let mut text = String::new();
-    // It never fails to write to a string.
-    SystemTime.format_time(&mut Writer::new(&mut text)).ok();
-    text.split_once('.').map(|(seconds, _)| format!("{seconds}Z")).unwrap_or(text)
+    // Only a year beyond 9999 has no such format.
+    UtcDateTime::now().truncate_to_second().format(&Rfc3339).unwrap_or_default()
 }

@@ -7,11 +7,22 @@ use std::{
 
 use serde::Serialize;
 
-use super::{LockOutcome, picture::Picture, summary::Summary, table::Table};
+use super::{
+    Check, CheckResult, Claim, Id, LockOutcome,
+    picture::Picture,
+    summary::Summary,
+    table::{Column, Table},
+};
 
 /// A part of a scenario.
-#[derive(Debug, Default, Serialize)]
+#[derive(Debug)]
 pub struct Part {
+    /// Its stable id.
+    pub id: Id,
+    /// The strategy whose race this part is.
+    pub strategy: Option<&'static str>,
+    /// The strategy, data store or anomaly that is written before the title, with a colon.
+    pub label: Option<String>,
     /// What was done in this part.
     pub title: String,
     /// The worst outcome of each lock, by the name of its strategy or anomaly.
@@ -27,64 +38,14 @@ pub struct Part {
     /// The recorded data, as JSON.
     pub evidence: Vec<serde_json::Value>,
     /// Whether a terminal shows only the checks: there is a summary, and pages have the rest.
-    #[serde(skip)]
     pub is_detail: bool,
-}
-
-/// An expectation and its observed result: that a lock holds or, in a demonstration, that it fails.
-#[derive(Debug, Serialize)]
-pub struct Check {
-    /// The expected result.
-    pub claim: String,
-    /// The observed result.
-    pub seen: String,
-    /// Whether the check has passed.
-    #[serde(rename = "met")]
-    pub result: CheckResult,
-}
-
-impl Check {
-    /// The claim as people read it. A failed one is worded as an expectation, because it is false.
-    pub(crate) fn statement(&self) -> String {
-        if self.result != CheckResult::Failed {
-            return self.claim.clone();
-        }
-        // Labels such as "run 2: " and "control: " stay in front.
-        let is_label = |part: &&str| part.ends_with(": ") && part.split_whitespace().count() <= 2;
-        let labels: String = self.claim.split_inclusive(": ").take_while(is_label).collect();
-        format!("{labels}expected that {}", &self.claim[labels.len()..])
-    }
-}
-
-/// Whether a check has passed.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-pub enum CheckResult {
-    /// The result was as expected.
-    #[serde(rename = "yes")]
-    Passed,
-    /// It could not be measured.
-    #[serde(rename = "unknown")]
-    Inconclusive,
-    /// The result was not as expected.
-    #[serde(rename = "no")]
-    Failed,
-}
-
-impl CheckResult {
-    /// The label of a check with this result. Not "passed", because it may label an oversell.
-    #[must_use]
-    pub fn words(self) -> &'static str {
-        match self {
-            Self::Passed => "as expected",
-            Self::Inconclusive => "not measured",
-            Self::Failed => "FAIL",
-        }
-    }
 }
 
 /// A measured quantity, with several samples if possible.
 #[derive(Debug, Serialize)]
 pub struct Figure {
+    /// Its stable id.
+    pub id: Id,
     /// The name of the quantity.
     pub name: String,
     /// The unit of the samples.
@@ -99,8 +60,41 @@ pub struct Figure {
 impl Part {
     /// A part without any results yet.
     #[must_use]
-    pub fn new(title: impl Into<String>) -> Self {
-        Self { title: title.into(), ..Self::default() }
+    pub fn new(id: impl Into<Id>, title: impl Into<String>) -> Self {
+        Self {
+            id: id.into(),
+            strategy: None,
+            label: None,
+            title: title.into(),
+            locks: BTreeMap::new(),
+            checks: Vec::new(),
+            figures: Vec::new(),
+            tables: Vec::new(),
+            pictures: Vec::new(),
+            evidence: Vec::new(),
+            is_detail: false,
+        }
+    }
+
+    /// A part that users know by its id, such as an anomaly. The id is also its label.
+    #[must_use]
+    pub fn named(id: &str, title: impl Into<String>) -> Self {
+        Self { label: Some(id.to_owned()), ..Self::new(id.to_owned(), title) }
+    }
+
+    /// The part of one strategy's race, which is named after that strategy.
+    #[must_use]
+    pub fn of_strategy(strategy: &'static str, conditions: impl Into<String>) -> Self {
+        Self { strategy: Some(strategy), ..Self::named(strategy, conditions) }
+    }
+
+    /// The title with its label.
+    #[must_use]
+    pub fn full_title(&self) -> String {
+        match &self.label {
+            Some(label) => format!("{label}: {}", self.title),
+            None => self.title.clone(),
+        }
     }
 
     /// Records a lock's outcome. The worst of several counts.
@@ -112,63 +106,85 @@ impl Part {
     }
 
     /// Adds a check that was measured.
-    pub fn check(&mut self, claim: impl Into<String>, seen: impl Display, is_met: bool) {
+    pub fn check(&mut self, claim: Claim, seen: impl Display, is_met: bool) {
         let result = if is_met { CheckResult::Passed } else { CheckResult::Failed };
-        self.checks.push(Check { claim: claim.into(), seen: seen.to_string(), result });
+        self.checks.push(Check::new(claim, seen, result));
+    }
+
+    /// Adds a failed check of the user's code, and how to pass it.
+    pub fn fail(&mut self, claim: Claim, seen: impl Display, fix: impl Into<String>) {
+        let fix = Some(fix.into());
+        self.checks.push(Check { fix, ..Check::new(claim, seen, CheckResult::Failed) });
     }
 
     /// Adds a check that could not be measured, and why.
-    pub fn unknown(&mut self, claim: impl Into<String>, reason: impl Display) {
-        let check = Check {
-            claim: claim.into(),
-            seen: reason.to_string(),
-            result: CheckResult::Inconclusive,
-        };
-        self.checks.push(check);
+    pub fn unknown(&mut self, claim: Claim, reason: impl Display) {
+        self.checks.push(Check::new(claim, reason, CheckResult::Inconclusive));
     }
 
-    /// Names a run in the claims of its checks, which are those from number `first` on.
+    /// Assigns the checks from number `first` on to a run.
     pub fn name_run(&mut self, run: u32, first: usize) {
         for check in &mut self.checks[first..] {
-            check.claim = format!("run {run}: {}", check.claim);
+            check.run = Some(run);
         }
     }
 
     /// The value of a result. For an error, adds a check that could not be measured.
     pub fn known<T>(&mut self, result: Result<T, impl Display>) -> Option<T> {
-        match result {
-            Ok(known) => Some(known),
-            Err(error) => {
-                self.unknown("the scenario runs to completion", error);
-                None
-            }
-        }
+        result.map_err(|error| self.unknown(Claim::completed(), error)).ok()
     }
 
     /// Adds a table. Its first column names the rows.
-    pub fn table(&mut self, title: impl Into<String>, columns: &[&str], rows: Vec<Vec<String>>) {
-        self.tables.push(Table::new(title, columns, rows));
+    pub fn table(
+        &mut self,
+        id: &'static str,
+        title: impl Into<String>,
+        columns: &[Column],
+        rows: Vec<Vec<String>>,
+    ) {
+        self.tables.push(Table::new(id, title, columns, rows));
+    }
+
+    /// The table with this id.
+    #[must_use]
+    pub fn find_table(&self, id: &str) -> Option<&Table> {
+        self.tables.iter().find(|table| table.id == id)
     }
 
     /// Adds samples to the figure of this name, which begins with its first sample.
-    pub fn measure(&mut self, name: impl Into<String>, unit: &'static str, samples: Vec<f64>) {
-        self.add(Figure { name: name.into(), unit, samples, lesson: None });
+    pub fn measure(
+        &mut self,
+        id: impl Into<Id>,
+        name: impl Into<String>,
+        unit: &'static str,
+        samples: Vec<f64>,
+    ) {
+        self.add(Figure { id: id.into(), name: name.into(), unit, samples, lesson: None });
     }
 
     /// Adds a wait time in ms to the figure of this name. `lesson` explains it, with `{}` as the
     /// placeholder for the time.
-    pub fn waited(&mut self, name: impl Into<String>, lesson: &'static str, samples: Vec<f64>) {
-        self.add(Figure { name: name.into(), unit: "ms", samples, lesson: Some(lesson) });
+    pub fn waited(
+        &mut self,
+        id: &'static str,
+        name: &str,
+        lesson: &'static str,
+        samples: Vec<f64>,
+    ) {
+        let lesson = Some(lesson);
+        self.add(Figure { id: id.into(), name: name.to_owned(), unit: "ms", samples, lesson });
     }
 
     /// The explanation and the median, in ms, of the wait that this part is about.
-    pub(crate) fn wait(&self) -> Option<(&'static str, f64)> {
+    #[must_use]
+    pub fn wait(&self) -> Option<(&'static str, f64)> {
         let (figure, lesson) = self.figures.iter().find_map(|it| Some((it, it.lesson?)))?;
         Some((lesson, Summary::of(&figure.samples)?.median))
     }
 
     /// Whether every check had the expected result.
-    pub(crate) fn is_met(&self) -> bool {
+    #[must_use]
+    pub fn is_met(&self) -> bool {
         self.checks.iter().all(|check| check.result == CheckResult::Passed)
     }
 

@@ -8,14 +8,12 @@ mod shapes;
 mod timeline;
 
 pub use self::{
-    legend::colour_of,
-    line_charts::{SMALL, course, course_with_cuts},
+    line_charts::{SMALL, course, course_with_cuts, sweep},
     timeline::draw as narrow,
 };
 
 use maud::Markup;
 
-pub(crate) use self::line_charts::sweep;
 use self::shapes::WIDTH;
 use super::picture::Picture;
 

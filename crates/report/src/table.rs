@@ -8,7 +8,7 @@ use comfy_table::{
 use serde::Serialize;
 
 use super::{
-    schedule::Schedule,
+    Id,
     word_wrap::{GAP, INDENT, line_width},
 };
 
@@ -17,10 +17,16 @@ const WORD_MAX: usize = 24;
 /// A longer cell is a sentence, which is unreadable with one word in each line.
 const PHRASE_MAX: usize = 48;
 
-/// A table of figures or words. With the columns `A` and `B`, it is drawn as a schedule: each row
-/// has a statement of one of two clients, or a remark that begins with `-- `.
-#[derive(Debug, Serialize)]
+/// The stable id of a column, and its header with the unit.
+pub type Column = (&'static str, &'static str);
+
+/// A table of figures or words.
+#[derive(Debug, Clone, Serialize)]
 pub struct Table {
+    /// Its stable id.
+    pub id: Id,
+    /// The stable ids of `columns`, in their order.
+    pub column_ids: Vec<Id>,
     /// The title of the table.
     pub title: String,
     /// Whether a terminal does not show it: there is a summary, and pages have the rest.
@@ -38,9 +44,30 @@ pub struct Table {
 impl Table {
     /// A table with these headers, whose first column names the rows.
     #[must_use]
-    pub fn new(title: impl Into<String>, columns: &[&str], rows: Vec<Vec<String>>) -> Self {
-        let columns = columns.iter().map(|column| (*column).to_owned()).collect();
-        Self { title: title.into(), is_detail: false, keys: 1, columns, rows }
+    pub fn new(
+        id: &'static str,
+        title: impl Into<String>,
+        columns: &[Column],
+        rows: Vec<Vec<String>>,
+    ) -> Self {
+        let (column_ids, columns) =
+            columns.iter().map(|&(id, head)| (Id::from(id), head.to_owned())).unzip();
+        Self {
+            id: id.into(),
+            column_ids,
+            title: title.into(),
+            is_detail: false,
+            keys: 1,
+            columns,
+            rows,
+        }
+    }
+
+    /// Adds a column at the right, with the same cell in every row.
+    pub fn add_column(&mut self, (id, head): Column, cell: &str) {
+        self.column_ids.push(id.into());
+        self.columns.push(head.to_owned());
+        self.rows.iter_mut().for_each(|row| row.push(cell.to_owned()));
     }
 
     /// The same table, in which it takes the first `keys` columns to identify a row.
@@ -54,9 +81,6 @@ impl Table {
 /// A row is left out of the groups of columns in which it is empty.
 impl Display for Table {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Some(schedule) = Schedule::of(&self.columns, &self.rows) {
-            return schedule.fmt(f);
-        }
         let width = line_width(f);
         for columns in self.column_groups(width) {
             let mut table = comfy_table::Table::new();
@@ -179,13 +203,14 @@ mod tests {
     use super::*;
     use crate::word_wrap::WIDTH;
 
+    fn with_heads(heads: &[&'static str], rows: Vec<Vec<String>>) -> Table {
+        Table::new("test", "", &Vec::from_iter(heads.iter().map(|head| ("column", *head))), rows)
+    }
+
     fn table(columns: usize, head: &str, cell: &str) -> Table {
         Table {
-            title: "a table".to_owned(),
-            is_detail: false,
-            keys: 1,
             columns: (0..columns).map(|column| format!("{head}{column}")).collect(),
-            rows: vec![vec![cell.to_owned(); columns]; 3],
+            ..Table::new("test", "a table", &[], vec![vec![cell.to_owned(); columns]; 3])
         }
     }
 
@@ -233,7 +258,7 @@ mod tests {
         let columns = ["strategy", "retry", "copes with", "p99 ms", "breaks at", "cause"];
         let row = "postgres-optimistic|jitter|200|47.4 (39.8 to 61.1)|400|the load generator";
         let text =
-            Table::new("", &columns, vec![row.split('|').map(str::to_owned).collect()]).to_string();
+            with_heads(&columns, vec![row.split('|').map(str::to_owned).collect()]).to_string();
         assert!(text.contains("postgres-optimistic") && text.contains("generator"), "{text}");
     }
 
@@ -242,7 +267,7 @@ mod tests {
         let columns = ["strategy", "retry", "copes with", "p99 ms", "breaks at", "cause"];
         for cause in ["the retry delay", "a connection pool, or a hot row"] {
             let row = ["safe-postgres", "fixed", "200", "830 (813 to 950)", "400", cause];
-            let text = Table::new("", &columns, vec![row.map(str::to_owned).into()]).to_string();
+            let text = with_heads(&columns, vec![row.map(str::to_owned).into()]).to_string();
             let mut kept = cause.split(' ').chain(["830 (813 to 950)"]);
             assert!(kept.all(|it| text.contains(it)), "{text}");
             assert!(text.lines().all(|line| line.chars().count() <= WIDTH), "{text}");
@@ -255,7 +280,7 @@ mod tests {
         let note = "At 200/s, the utilisation is 100%, so p99 is a lower bound";
         let row = ["optimistic", "fixed", "200", "143", "0%", "74%", "173", "1205", note];
         let columns = Vec::from_iter(columns.split('|'));
-        let text = Table::new("", &columns, vec![row.map(str::to_owned).into()]).to_string();
+        let text = with_heads(&columns, vec![row.map(str::to_owned).into()]).to_string();
         assert!(text.contains("contention") && text.contains(note), "{text}");
     }
 
@@ -267,7 +292,7 @@ mod tests {
             row.split('|').map(str::to_owned).collect()
         };
         let rows = vec![row("200", "31.5"), row("400", "2652")];
-        let table = Table::new("", &Vec::from_iter(columns.split('|')), rows).with_keys(3);
+        let table = with_heads(&Vec::from_iter(columns.split('|')), rows).with_keys(3);
         for width in [60, 80] {
             let text = format!("{table:width$}");
             assert!(text.matches("strategy").count() > 1, "{text}");

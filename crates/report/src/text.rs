@@ -7,8 +7,9 @@ use std::fmt::{self, Display};
 
 use anstyle::{AnsiColor, Style};
 
+pub use self::check::CheckText;
 use super::{
-    Check, CheckResult, LockOutcome, Part, Picture, Report,
+    Check, CheckResult, LockOutcome, Overview, Part, Picture, Report,
     headline::{Headline, quoted},
     subject::Subject,
     word_wrap::wrap,
@@ -19,6 +20,8 @@ use super::{
 pub struct Text<'a> {
     /// The report.
     pub report: &'a Report,
+    /// What it says about its locks.
+    pub overview: &'a Overview,
     /// Whether only the results, the checks and the seed are written.
     pub quiet: bool,
 }
@@ -26,10 +29,7 @@ pub struct Text<'a> {
 impl Display for Text<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let report = self.report;
-        if report.scenario == "check" {
-            return check::write(f, report, self.quiet);
-        }
-        write_result(f, report)?;
+        write_result(f, report, self.overview)?;
         for part in &report.parts {
             if self.quiet || part.is_detail {
                 if !part.checks.is_empty() && (self.quiet || !part.is_met()) {
@@ -61,24 +61,24 @@ impl Display for Text<'_> {
 }
 
 /// Writes the verdict: the answer, each lock's result, and the summary of the checks.
-fn write_result(f: &mut fmt::Formatter<'_>, report: &Report) -> fmt::Result {
-    for answer in report.answer.iter().chain(&report.waits()) {
+fn write_result(f: &mut fmt::Formatter<'_>, report: &Report, overview: &Overview) -> fmt::Result {
+    for answer in report.answer.iter().chain(&overview.waits) {
         let bold = Style::new().bold();
         write!(f, "{bold}")?;
         wrap(f, 0, answer)?;
         write!(f, "{bold:#}")?;
     }
-    for Headline { outcome, first, rest } in report.headlines() {
-        let style = colour(outcome);
+    for Headline { outcome, first, rest } in &overview.headlines {
+        let style = colour(*outcome);
         write!(f, "{style}{first}{style:#}: ")?;
-        wrap(f, first.chars().count() + 2, &rest)?;
+        wrap(f, first.chars().count() + 2, rest)?;
     }
     let style = style(report.result(), report.subject());
     write!(f, "{}: {style}", report.scenario)?;
     wrap(f, report.scenario.len() + 2, &report.passed())?;
     write!(f, "{style:#}")?;
-    if let Some(scope) = report.scope() {
-        wrap(f, 0, &scope)?;
+    if let Some(scope) = &overview.scope {
+        wrap(f, 0, scope)?;
     }
     writeln!(f)
 }
@@ -113,7 +113,7 @@ fn write_tables(f: &mut fmt::Formatter<'_>, part: &Part) -> fmt::Result {
 fn write_title(f: &mut fmt::Formatter<'_>, part: &Part) -> fmt::Result {
     let bold = Style::new().bold();
     write!(f, "{bold}")?;
-    wrap(f, 0, &part.title)?;
+    wrap(f, 0, &part.full_title())?;
     write!(f, "{bold:#}")
 }
 
@@ -161,20 +161,31 @@ mod tests {
 
     use super::*;
     use crate::{
-        timeline::{Lane, Shade, Timeline},
+        Claim,
+        timeline::{Lane, Meaning, Shade, Timeline},
         word_wrap::WIDTH,
     };
 
     fn part() -> Part {
-        let mut part = Part::new("a part with a title that is long ".repeat(4));
+        let mut part = Part::new("test", "a part with a title that is long ".repeat(4));
         part.record_outcome("none", Some(LockOutcome::Oversold));
         part.record_outcome("none", Some(LockOutcome::NoOversell));
-        part.check("word ".repeat(50), "x".repeat(130), true);
-        part.unknown("it \x1b[31mholds", "it is unknown");
-        part.measure("how long", "ms", vec![3.0, 1.0, 2.0]);
-        part.measure("nothing", "ms", Vec::new());
-        part.table("side by side", &["lock"; 12], vec![vec!["long cell".repeat(9); 12]]);
+        part.check(Claim::new("test", "word ".repeat(50)), "x".repeat(130), true);
+        part.unknown(Claim::new("test", "it \x1b[31mholds"), "it is unknown");
+        part.measure("test", "how long", "ms", vec![3.0, 1.0, 2.0]);
+        part.measure("test", "nothing", "ms", Vec::new());
+        part.table(
+            "test",
+            "side by side",
+            &[("lock", "lock"); 12],
+            vec![vec!["long cell".repeat(9); 12]],
+        );
         part
+    }
+
+    fn rendered(report: &Report, quiet: bool) -> Text<'_> {
+        static NONE: Overview = Overview { waits: Vec::new(), headlines: Vec::new(), scope: None };
+        Text { report, overview: &NONE, quiet }
     }
 
     /// The text without its colours.
@@ -187,12 +198,12 @@ mod tests {
     #[test]
     fn text_fits_a_terminal() {
         let report = Report { parts: vec![part()], ..Report::new("test") };
-        let text = plain(Text { report: &report, quiet: false });
+        let text = plain(rendered(&report, false));
         assert!(text.lines().all(|line| line.chars().count() <= WIDTH), "{text}");
         assert!(text.contains("how long: 2.0 ms (1.0 to 3.0, 3 samples)"), "{text}");
         assert!(!text.contains("nothing:") && text.contains("side by side"), "{text}");
         assert!(text.contains("seed") && text.contains(report.commit), "{text}");
-        let begin = "oversold: no lock\ntest: 1 of 2 checks as expected, 1 not";
+        let begin = "test: 1 of 2 checks as expected, 1 not";
         assert!(text.starts_with(begin), "{text}");
         assert!(text.contains("\n  no lock: oversold\n  as expected: word"), "{text}");
         assert!(!text.contains('\x1b'), "{text:?}");
@@ -201,8 +212,9 @@ mod tests {
     #[test]
     fn every_element_fits_a_narrow_terminal() {
         let name = "a long name ".repeat(5);
-        let lanes = vec![Lane { name, spans: Vec::new(), marks: Vec::new() }];
-        let legend = vec![(Shade::Overlap, "two clients hold the lock at the same time")];
+        let lanes = vec![Lane::new(name, Vec::new(), Vec::new())];
+        let legend =
+            vec![(Shade::Overlap, Meaning::label("two clients hold the lock at the same time"))];
         let timeline = Timeline { until_ns: 9, legend, lanes, ..Timeline::default() };
         let mut part = part();
         part.record_outcome("postgres-optimistic", Some(LockOutcome::NoOversell));
@@ -210,7 +222,7 @@ mod tests {
         let answer = Some("word ".repeat(50));
         let report = Report { parts: vec![part], answer, ..Report::new("choose-ttl") };
         for width in 40..=120 {
-            let text = plain(format!("{:width$}", Text { report: &report, quiet: false }));
+            let text = plain(format!("{:width$}", rendered(&report, false)));
             let widest = text.lines().map(|line| line.chars().count()).max();
             assert_eq!(widest, Some(width.min(WIDTH)), "{text}");
         }
@@ -227,7 +239,7 @@ mod tests {
             let report = Report { scenario, ..crate::tests::report(&results) };
             let failed = colour.on_default().bold();
             for quiet in [false, true] {
-                let text = Text { report: &report, quiet }.to_string();
+                let text = rendered(&report, quiet).to_string();
                 for expected in [
                     format!("{scenario}: {failed}1 of 3 checks {summary}, 1 failed"),
                     format!("  {label}: it holds"),
@@ -242,12 +254,13 @@ mod tests {
 
     #[test]
     fn a_failed_claim_is_worded_as_an_expectation() {
-        let mut part = Part::new("a race");
-        part.check("nothing is oversold", "2 were", false);
-        part.check("run 2: control: the lock is held: by A", "it was free", false);
-        part.check("every purchase completes", "all did", true);
+        let mut part = Part::new("test", "a race");
+        part.check(Claim::new("test", "nothing is oversold"), "2 were", false);
+        part.check(Claim::new("test", "every purchase completes"), "all did", true);
+        part.check(Claim::control("held", "the lock is held: by A"), "it was free", false);
+        part.name_run(2, 2);
         let report = Report { parts: vec![part], ..Report::new("test") };
-        let text = plain(Text { report: &report, quiet: true });
+        let text = plain(rendered(&report, true));
         for line in [
             "FAIL: expected that nothing is oversold\n",
             "FAIL: run 2: control: expected that the lock is held: by A\n",
@@ -259,30 +272,13 @@ mod tests {
     }
 
     #[test]
-    fn a_confirmed_wait_comes_first() {
-        for (scenario, is_met, first) in [
-            ("deadlock", true, "`safe`: it took 1200 ms"),
-            ("crash", true, "`safe`: the holder was killed, and it took 1200 ms"),
-            ("deadlock", false, "no oversell: `safe`"),
-        ] {
-            let mut part = Part::new("safe: a race");
-            part.record_outcome("safe", Some(LockOutcome::NoOversell));
-            part.check("it waits", "it did", is_met);
-            part.waited("wait", "it took {}", vec![1200.4]);
-            let report = Report { parts: vec![part], ..Report::new(scenario) };
-            let text = plain(Text { report: &report, quiet: true });
-            assert_eq!(text.lines().next(), Some(first), "{text}");
-        }
-    }
-
-    #[test]
     fn quiet_text_is_the_result_titles_and_checks() {
         let report = Report { parts: vec![part()], ..Report::new("test") };
-        let text = plain(Text { report: &report, quiet: true });
+        let text = plain(rendered(&report, true));
         assert!(text.contains("\n\na part") && text.contains("\n  as expected: word"), "{text}");
         assert!(text.ends_with("\n  not measured: it [31mholds\n    it is unknown\n"), "{text}");
         assert!(!text.contains("how long") && !text.contains("side by side"), "{text}");
-        let seeded = plain(Text { report: &Report { seed: Some(7), ..report }, quiet: true });
+        let seeded = plain(rendered(&Report { seed: Some(7), ..report }, true));
         assert_eq!(seeded, text + "seed: 7\n");
     }
 }

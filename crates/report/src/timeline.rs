@@ -1,7 +1,7 @@
 //! Timelines of who held a lock or role, and their text rendering.
 
-pub mod from_history;
-pub(crate) mod narrative;
+mod meaning;
+mod narrative;
 
 use std::{
     collections::BTreeSet,
@@ -10,6 +10,7 @@ use std::{
 
 use serde::Serialize;
 
+pub use self::{meaning::Meaning, narrative::noun_phrase};
 use super::{
     summary::short,
     word_wrap::{WIDTH, line_width, wrap_list},
@@ -24,15 +25,12 @@ pub const REFUSED: char = 'F';
 /// The letter for a TTL expiry.
 pub const EXPIRY: char = 'T';
 /// The letter for a killed process.
-pub(crate) const KILLED: char = 'K';
+pub const KILLED: char = 'K';
 /// The letters for SIGSTOP and SIGCONT. Charts draw such a pair as one span.
-pub(crate) const PAUSED: char = 'S';
+pub const PAUSED: char = 'S';
 pub(crate) const RESUMED: char = 'C';
 /// The letter for the start of a wait, which lasts until the lane's next span. Text omits it.
-pub(crate) const WAITING: char = '.';
-/// Separates the buyer from the item in the name of a lane that shows one item of a cart.
-pub(crate) const ITEM: &str = ", item ";
-
+pub const WAITING: char = '.';
 /// How many characters of a name are shown at the full width.
 const NAME_MAX: usize = 30;
 
@@ -49,11 +47,14 @@ pub struct Timeline {
     /// When the picture ends, in nanoseconds by the machine's clock.
     pub until_ns: u64,
     /// The shades, the darkest first, and what each means.
-    pub legend: Vec<(Shade, &'static str)>,
+    pub legend: Vec<(Shade, Meaning)>,
     /// The letters of marks, and what each means.
-    pub letters: Vec<(char, &'static str)>,
+    pub letters: Vec<(char, Meaning)>,
     /// The lanes, from top to bottom.
     pub lanes: Vec<Lane>,
+    /// The names that keep their case at the start of a sentence.
+    #[serde(skip)]
+    pub identifiers: Vec<&'static str>,
 }
 
 /// What one buyer, process or server did.
@@ -65,6 +66,34 @@ pub struct Lane {
     pub spans: Vec<Span>,
     /// The instants at which something happened to it.
     pub marks: Vec<Mark>,
+    #[serde(skip)]
+    cart_line: Option<CartLine>,
+}
+
+/// The buyer and the item of a lane that shows one item of a cart.
+#[derive(Debug, Clone)]
+struct CartLine {
+    buyer: String,
+    item: String,
+}
+
+impl Lane {
+    /// A lane with these spans and marks.
+    pub fn new(name: impl Into<String>, spans: Vec<Span>, marks: Vec<Mark>) -> Self {
+        Self { name: name.into(), spans, marks, cart_line: None }
+    }
+
+    /// A buyer's lane as that of one item of its cart.
+    #[must_use]
+    pub fn for_item(self, item: &str) -> Self {
+        let name = format!("{}, item {item}", self.name);
+        let cart_line = Some(CartLine { buyer: self.name, item: item.to_owned() });
+        Self { name, cart_line, ..self }
+    }
+
+    fn item(&self) -> Option<&str> {
+        self.cart_line.as_ref().map(|line| line.item.as_str())
+    }
 }
 
 /// A time interval in a lane.
@@ -134,7 +163,7 @@ impl Timeline {
 }
 
 /// Formats a duration in milliseconds, or in seconds from one second on.
-pub(crate) fn duration(ns: u64) -> String {
+pub fn duration(ns: u64) -> String {
     match ns as f64 / 1e6 {
         ms if ms < 1_000.0 => format!("{} ms", short(ms)),
         ms => format!("{} s", short(ms / 1e3)),
@@ -153,7 +182,7 @@ impl Display for Timeline {
             (column as usize).min(columns - 1)
         };
         let mut shown = BTreeSet::new();
-        for Lane { name, spans, marks } in self.lanes.iter().take(LANES_MAX) {
+        for Lane { name, spans, marks, .. } in self.lanes.iter().take(LANES_MAX) {
             let mut cells = vec![' '; columns];
             let mut spans = spans.clone();
             spans.sort_by_key(|span| span.shade);
@@ -202,13 +231,16 @@ mod tests {
     #[test]
     fn granted_spans_cover_believed_spans() {
         let span = |from_ns, until_ns, shade| Span { from_ns, until_ns, shade };
-        let lane = Lane {
-            name: "p1".to_owned(),
-            spans: vec![span(0, 100, Shade::Granted), span(0, 150, Shade::Believed)],
-            marks: vec![Mark { at_ns: 199, letter: 'K' }],
-        };
-        let legend = vec![(Shade::Granted, "granted"), (Shade::Believed, "only believed")];
-        let letters = vec![('K', "killed")];
+        let lane = Lane::new(
+            "p1",
+            vec![span(0, 100, Shade::Granted), span(0, 150, Shade::Believed)],
+            vec![Mark { at_ns: 199, letter: 'K' }],
+        );
+        let legend = vec![
+            (Shade::Granted, Meaning::label("granted")),
+            (Shade::Believed, Meaning::label("only believed")),
+        ];
+        let letters = vec![('K', Meaning::label("killed"))];
         let lanes = vec![lane];
         let timeline = Timeline { until_ns: 200, legend, letters, lanes, ..Timeline::default() };
         let text = timeline.to_string();
@@ -222,9 +254,9 @@ mod tests {
     #[test]
     fn a_legend_breaks_only_between_its_entries() {
         let legend = vec![
-            (Shade::Overlap, "concurrent purchases"),
-            (Shade::Granted, "holds the lock"),
-            (Shade::Believed, "lock expired, still running"),
+            (Shade::Overlap, Meaning::label("concurrent purchases")),
+            (Shade::Granted, Meaning::label("holds the lock")),
+            (Shade::Believed, Meaning::label("lock expired, still running")),
         ];
         let timeline = Timeline { until_ns: 9, legend, ..Timeline::default() };
         for width in 40..=WIDTH {
@@ -238,8 +270,8 @@ mod tests {
 
     #[test]
     fn long_names_are_cut() {
-        let lane = Lane { name: "long".repeat(50), spans: Vec::new(), marks: Vec::new() };
-        let legend = vec![(Shade::Overlap, "two at once")];
+        let lane = Lane::new("long".repeat(50), Vec::new(), Vec::new());
+        let legend = vec![(Shade::Overlap, Meaning::label("two at once"))];
         let lanes = vec![lane];
         let timeline = Timeline { until_ns: 9, legend, lanes, ..Timeline::default() };
         let text = timeline.to_string();

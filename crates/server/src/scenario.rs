@@ -11,7 +11,7 @@ use crate::{
 };
 use locklab_cli::Config;
 use locklab_experiments::ScenarioError;
-use locklab_report::Report;
+use locklab_lab_report::LabReport;
 
 /// Runs requested races one at a time, until `stop` is cancelled. Rejects all of them if the
 /// history is too small to audit a race.
@@ -50,22 +50,15 @@ async fn run_race(
     config: &Config,
     race: &Race,
     stop: &CancellationToken,
-) -> Result<Report, ScenarioError> {
+) -> Result<LabReport, ScenarioError> {
     let run_on_lab =
         |command| locklab_experiments::run_on_lab(&lab.inner, config, command, &race.watched, stop);
     let mut joined = run_on_lab(&race.commands[0]).await?;
     for command in &race.commands[1..] {
-        if joined
-            .answer
-            .as_ref()
-            .is_some_and(|it| it.starts_with(locklab_experiments::RACE_STOPPED))
-        {
+        if joined.is_partial {
             break;
         }
-        let report = run_on_lab(command).await?;
-        joined.answer = report.answer.or(joined.answer);
-        joined.parts.extend(report.parts);
-        joined.runs.0.extend(report.runs.0);
+        joined.append(run_on_lab(command).await?);
     }
     Ok(joined)
 }

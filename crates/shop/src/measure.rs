@@ -2,7 +2,6 @@
 
 pub mod clock;
 pub mod cpu;
-pub mod revision;
 pub mod sample;
 
 pub use locklab_proc as proc;

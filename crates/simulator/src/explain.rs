@@ -2,8 +2,9 @@
 
 use std::{collections::BTreeSet, error::Error, fmt::Write};
 
+use locklab_lab_report::timeline::from_history;
 use locklab_locks::{duration, fault::Action};
-use locklab_report::{Timeline, timeline::from_history};
+use locklab_report::Timeline;
 
 use crate::{
     schedule::{Case, Event, Plan},
@@ -80,7 +81,7 @@ pub fn timeline(
     let recorded = play(case, &plan, seed, mutation, true)?;
     let record = recorded.record.filter(|_| recorded.events == report.events);
     Ok(record.and_then(|(evidence, orders)| {
-        from_history::timeline(&evidence.tally, &evidence.history, |order| {
+        from_history(&evidence.tally, &evidence.history, |order| {
             let number = orders.iter().position(|it| it == order)?;
             Some(format!("buyer {}", number + 1))
         })

@@ -1,9 +1,9 @@
 //! A synthetic report with every kind of chart, small and large.
 
 use locklab_report::{
-    Part, Picture, Report, Timeline,
+    Claim, Part, Picture, Report, Timeline,
     picture::{Curve, Curves, Group, Groups, TimeSeries},
-    timeline::{Lane, Mark, Shade, Span},
+    timeline::{Lane, Mark, Meaning, Shade, Span},
 };
 
 const MS: u64 = 1_000_000;
@@ -12,19 +12,19 @@ const MS: u64 = 1_000_000;
 pub fn report() -> Report {
     let mut report = Report::new("made-up");
     for lanes in [2, 10, 50, 75] {
-        let mut part = Part::new(format!("{lanes} buyers"));
-        part.check("the unit is sold once", "it was sold twice", lanes > 2);
+        let mut part = Part::new("test", format!("{lanes} buyers"));
+        part.check(Claim::new("test", "the unit is sold once"), "it was sold twice", lanes > 2);
         part.pictures.push(Picture::Timeline(timeline(lanes)));
         report.parts.push(part);
     }
-    let mut part = Part::new("figures");
-    part.unknown("they are what they were", "their values are unknown");
-    part.measure("how long a purchase took", "ms", samples(3, 40));
+    let mut part = Part::new("test", "figures");
+    part.unknown(Claim::new("test", "they are what they were"), "their values are unknown");
+    part.measure("test", "how long a purchase took", "ms", samples(3, 40));
     let row = |lock: &str| vec![lock.to_owned(), "1.5".to_owned(), "a word or two ".repeat(9)];
-    let columns = ["lock", "p50 ms", "what it costs"];
-    part.table("locks side by side", &columns, ["safe", "none"].map(row).to_vec());
+    let columns = [("lock", "lock"), ("p50-ms", "p50 ms"), ("cost", "what it costs")];
+    part.table("test", "locks side by side", &columns, ["safe", "none"].map(row).to_vec());
     let picture = |title: &str, count: usize, spread: i32| {
-        let group = |number| Group { name: name(number), samples: samples(number, spread) };
+        let group = |number| Group::new(&name(number), samples(number, spread));
         let groups = (0..count).map(group).collect();
         Groups { title: format!("{title}, {count} groups"), unit: "ms", groups }
     };
@@ -71,24 +71,25 @@ fn timeline(lanes: u64) -> Timeline {
             spans.push(span(from + 4, from + 12, Shade::Overlap));
             marks = vec![mark(from + 30, 'T'), mark(from + 60, 'X'), mark(from + 62, 'R')];
         }
-        Lane { name: format!("buyer {number}"), spans, marks }
+        Lane::new(format!("buyer {number}"), spans, marks)
     };
     Timeline {
         title: format!("{lanes} buyers, and who had the lock"),
         from_ns: 1_000 * MS,
         until_ns: (1_000 + lanes * 9 + 70) * MS,
         legend: vec![
-            (Shade::Granted, "has the lock"),
-            (Shade::Believed, "only believes so"),
-            (Shade::Overlap, "at the same time as another holder"),
+            (Shade::Granted, Meaning::label("has the lock")),
+            (Shade::Believed, Meaning::label("only believes so")),
+            (Shade::Overlap, Meaning::label("at the same time as another holder")),
         ],
         letters: vec![
-            ('W', "sold"),
-            ('R', "released"),
-            ('T', "its ttl was over"),
-            ('X', "sold a unit that was not there any more"),
+            ('W', Meaning::label("sold")),
+            ('R', Meaning::label("released")),
+            ('T', Meaning::label("its ttl was over")),
+            ('X', Meaning::label("sold a unit that was not there any more")),
         ],
         lanes: (0..lanes).map(lane).collect(),
+        ..Timeline::default()
     }
 }
 
@@ -97,8 +98,7 @@ fn lines(count: usize) -> Curves {
         let x = f64::from(at * at);
         (x, 1e4 / (1.0 + line as f64) * (1.0 - (-x / 40.0).exp()))
     };
-    let line =
-        |line| Curve { name: name(line), points: (1..12).map(|at| point(line, at)).collect() };
+    let line = |line| Curve::new(&name(line), (1..12).map(|at| point(line, at)).collect());
     let lines = (0..count).map(line).collect();
     Curves {
         title: format!("how much is sold, {count} locks"),
@@ -117,7 +117,7 @@ fn time_series(count: usize) -> TimeSeries {
     };
     let line = |line| {
         let points = (-100..=0).map(|at| (f64::from(at * 3), value(line, -at))).collect();
-        (line, Curve { name: name(line), points })
+        (line, Curve::new(&name(line), points))
     };
     TimeSeries {
         title: format!("what has been sold, {count} locks"),

@@ -1,6 +1,7 @@
 //! The commands that a race shows for a strategy are those that Redis receives.
 
-use locklab_report::{Part, Report, html};
+use locklab_lab_report::html;
+use locklab_report::{Part, Report};
 use locklab_shop::{
     registry::Definition,
     strategy::{
@@ -26,8 +27,9 @@ struct Sent {
 }
 
 fn displayed_commands(strategy: &Definition) -> Vec<DisplayedCommand> {
-    let parts = vec![Part::new(format!("{}: a race", strategy.name))];
-    let page = html::race_summary(&Report { parts, ..Report::new("oversell") }).into_string();
+    let parts = vec![Part::of_strategy(strategy.name, "a race")];
+    let page =
+        html::race_summary(&Report { parts, ..Report::new("oversell") }.into()).into_string();
     let rows = page.split("<dt><code>").skip(1).map(|row| {
         let (command, rest) = row.split_once("</code></dt><dd>").unwrap();
         (command.replace("&lt;", "<"), rest.split_once("</dd>").unwrap().0.to_owned())

@@ -110,9 +110,10 @@ async fn charts_are_legible() {
 /// Programs may draw a part of a report on a page of their own.
 #[test]
 fn report_parts_render_alone() {
-    for part in sample_report::report().parts {
-        let drawn = locklab_report::html::section(&part).into_string();
-        assert!(drawn.contains(&locklab_report::html::checks(&part.checks).into_string()));
+    let report = sample_report::report();
+    for part in &report.parts {
+        let drawn = locklab_report::html::section(&report, part).into_string();
+        assert!(drawn.contains(&locklab_report::html::checks(&report, part).into_string()));
         for picture in &part.pictures {
             let card = locklab_report::html::card(picture).into_string();
             assert!(drawn.contains(&card));

@@ -114,7 +114,9 @@ impl Secrets {
         for part in &mut report.parts {
             part.checks
                 .iter_mut()
-                .flat_map(|check| [&mut check.claim, &mut check.seen])
+                .flat_map(|check| {
+                    [&mut check.claim.text, &mut check.seen].into_iter().chain(&mut check.fix)
+                })
                 .for_each(mask);
             part.tables.iter_mut().flat_map(|table| &mut table.rows).flatten().for_each(mask);
             part.evidence.iter_mut().for_each(|evidence| self.mask_json(evidence));

@@ -12,23 +12,23 @@ use crate::{
 };
 use locklab_report::{
     Timeline,
-    timeline::{Lane, Mark, Shade, Span},
+    timeline::{Lane, Mark, Meaning, Shade, Span},
 };
 
 /// How many commands are listed per worker: half from its start, half from its end.
 const COMMANDS_MAX: usize = 8;
 /// How many events the timeline marks per worker.
 const MARKS_MAX: usize = 50;
-const LETTERS: [(char, &str); 9] = [
-    ('S', "sets the key"),
-    ('D', "deletes the key"),
-    ('W', "writes"),
-    ('T', "TTL expires"),
-    ('E', "Redis fault"),
-    ('K', "killed"),
-    ('P', "paused"),
-    ('N', "partitioned"),
-    ('L', "Redis loses the lock"),
+const LETTERS: [(char, Meaning); 9] = [
+    ('S', Meaning::label("sets the key")),
+    ('D', Meaning::label("deletes the key")),
+    ('W', Meaning::label("writes")),
+    ('T', Meaning::EXPIRY),
+    ('E', Meaning::label("Redis fault")),
+    ('K', Meaning::KILLED),
+    ('P', Meaning::PAUSED),
+    ('N', Meaning::PARTITIONED),
+    ('L', Meaning::label("Redis loses the lock")),
 ];
 
 /// A finding, and the histories of the run that it comes from.
@@ -136,20 +136,24 @@ pub(crate) fn timeline(
             .filter(|(at, _)| *at <= ended)
             .map(|(at, letter)| Mark { at_ns: ns(at), letter })
             .collect();
-        Lane { name: worker.name.to_string(), spans, marks }
+        Lane::new(worker.name.to_string(), spans, marks)
     };
     let overlap = if holders == 1 { "two holders" } else { "too many holders" };
     let mut timeline = Timeline {
         title: "Timeline".to_owned(),
         from_ns: 0,
         until_ns,
-        legend: vec![(Shade::Granted, "critical section"), (Shade::Overlap, overlap)],
+        legend: vec![
+            (Shade::Granted, Meaning::label("critical section")),
+            (Shade::Overlap, Meaning::label(overlap)),
+        ],
         letters: LETTERS.to_vec(),
         lanes: workers
             .iter()
             .map(lane)
             .filter(|it| !it.spans.is_empty() || !it.marks.is_empty())
             .collect(),
+        ..Timeline::default()
     };
     for lane in timeline.lanes.iter_mut().filter(|lane| lane.marks.len() > MARKS_MAX) {
         lane.marks.truncate(MARKS_MAX);

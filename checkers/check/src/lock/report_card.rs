@@ -21,7 +21,7 @@ use crate::{
         worker_history::Phase,
     },
 };
-use locklab_report::{Part, Picture, Report, counted};
+use locklab_report::{Claim, Part, Picture, Report, counted};
 
 /// How many keys are named.
 const KEYS_MAX: usize = 4;
@@ -32,18 +32,17 @@ const NOT_CHECKED: &str = "threads or requests that share a process, a second ac
 /// The report on a worker that cannot be checked, for `--json` and `--html`.
 #[must_use]
 pub fn unchecked_report(args: &CheckArgs, reason: &str) -> Report {
-    let mut part = Part::new("Mistakes");
-    part.unknown("the worker can be checked", reason);
+    let mut part = Part::new("mistakes", "Mistakes");
+    part.unknown(checkable(), reason);
     let answer = Some("Inconclusive. The worker cannot be checked.".to_owned());
-    let mut scope = Part::new("Scope");
-    scope.table(
-        "The lock under test",
-        &["property", "value"],
-        vec![vec!["Command".to_owned(), args.command_line()]],
-    );
+    let mut scope = scope_part("The lock under test", [("Command", args.command_line())]);
     scope.evidence.push(json!({ "command": args.command_line() }));
     let report = Report { answer, parts: vec![part, scope], ..Report::new("check") };
     Secrets::of_environment().mask_report(report)
+}
+
+pub(crate) fn checkable() -> Claim {
+    Claim::new("checkable", "the worker can be checked")
 }
 
 pub(crate) struct ReportCard<'a> {
@@ -260,7 +259,8 @@ impl ReportCard<'_> {
     /// Everything that sets the exit code. Its evidence has the verdicts of all trials.
     fn checks(&self) -> Part {
         let is_strict = !self.args.require.is_empty();
-        let mut part = Part::new(if is_strict { "Mistakes and requirements" } else { "Mistakes" });
+        let mut part =
+            Part::new("mistakes", if is_strict { "Mistakes and requirements" } else { "Mistakes" });
         for (&trial, Outcome { finding, .. }) in &self.outcomes {
             let Finding { verdict, detail, blocks_for, fix } = finding;
             let blocks_for = blocks_for.filter(|_| trial == Trial::Crash);
@@ -285,15 +285,13 @@ impl ReportCard<'_> {
                 }
                 false => (self.summary(trial).to_owned(), detail.clone()),
             };
-            let claim = format!("{trial}: {claim}");
+            let claim = Claim::named(trial, claim);
             match verdict {
                 Verdict::NotMeasured => part.unknown(claim, detail),
                 _ if is_met(trial, *verdict) => part.check(claim, observed, true),
-                _ => part.check(
-                    claim,
-                    format!("{observed}. Fix: {}", fix.as_deref().unwrap_or(trial.fix())),
-                    false,
-                ),
+                _ => {
+                    part.fail(claim, format!("{observed}."), fix.as_deref().unwrap_or(trial.fix()));
+                }
             }
         }
         if !self
@@ -310,8 +308,9 @@ impl ReportCard<'_> {
                 vec![step.text.clone(), step.reply.iter().map(|it| it.text.clone()).collect()]
             });
             part.table(
+                "commands",
                 "What the worker sent when it ran alone",
-                &["command", "reply"],
+                &[("command", "command"), ("reply", "reply")],
                 rows.collect(),
             );
         }
@@ -361,8 +360,13 @@ impl ReportCard<'_> {
             note += " \"fenced\" assumes that your data store records the token on reads as well \
                 as writes, and rejects lower tokens.";
         }
-        let mut part = Part::new("Optional faults");
-        part.table(note, &["trial", "result", "fault"], rows);
+        let mut part = Part::new("limits", "Optional faults");
+        part.table(
+            "limits",
+            note,
+            &[("trial", "trial"), ("result", "result"), ("fault", "fault")],
+            rows,
+        );
         Some(part)
     }
 
@@ -384,8 +388,7 @@ impl ReportCard<'_> {
             ("Gaps", self.gaps().join("; ")),
             ("Not checked", skipped + NOT_CHECKED),
         ];
-        let mut part = Part::new("Scope");
-        part.table("The lock under test", &["property", "value"], scope_rows(rows));
+        let mut part = scope_part("The lock under test", rows);
         part.evidence.push(json!({
             "command": self.args.command_line(),
             "schedules": self.search.schedules(),
@@ -421,16 +424,24 @@ pub(crate) fn but(gaps: &[String]) -> String {
     if gaps.is_empty() { String::new() } else { format!(", but {}", gaps.join(", and ")) }
 }
 
-/// The properties that have a value.
-pub(crate) fn scope_rows<const N: usize>(rows: [(&str, String); N]) -> Vec<Vec<String>> {
+/// The part with the properties that have a value. The first one must be the command.
+pub(crate) fn scope_part<const N: usize>(title: &str, rows: [(&str, String); N]) -> Part {
     let rows = rows.into_iter().filter(|(_, value)| !value.is_empty());
-    rows.map(|(name, value)| vec![name.to_owned(), value]).collect()
+    let rows = rows.map(|(name, value)| vec![name.to_owned(), value]).collect();
+    let mut part = Part::new("scope", "Scope");
+    part.table("scope", title, &[("property", "property"), ("value", "value")], rows);
+    part
 }
 
 /// The part with the rows of [`evidence::log`] for a failed trial.
 pub(crate) fn failure_part(trial: impl Display, events: Vec<Vec<String>>) -> Part {
-    let mut part = Part::new(format!("Failing schedule: {trial}"));
-    part.table("Commands and events", &["ms", "worker", "event"], events);
+    let mut part = Part::new(format!("failure.{trial}"), format!("Failing schedule: {trial}"));
+    part.table(
+        "events",
+        "Commands and events",
+        &[("time-ms", "ms"), ("worker", "worker"), ("event", "event")],
+        events,
+    );
     part
 }
 
@@ -438,11 +449,16 @@ pub(crate) fn warnings_part(warnings: Vec<String>) -> Option<Part> {
     if warnings.is_empty() {
         return None;
     }
-    let mut part = Part::new("Warnings");
+    let mut part = Part::new("warnings", "Warnings");
     part.evidence.extend(warnings.iter().map(|warning| json!({ "warning": warning })));
     let rows =
         warnings.into_iter().enumerate().map(|(index, it)| vec![(index + 1).to_string(), it]);
-    part.table("These do not fail the check.", &["#", "warning"], rows.collect());
+    part.table(
+        "warnings",
+        "These do not fail the check.",
+        &[("number", "#"), ("warning", "warning")],
+        rows.collect(),
+    );
     Some(part)
 }
 

@@ -23,7 +23,7 @@ use crate::{
         limit_trials, owner_token, profiling_run,
         progress_probe::FreeStates,
         rate, refusal_hints,
-        report_card::ReportCard,
+        report_card::{self, ReportCard},
         schedule_result::Run,
         search::Search,
         search_results::SearchResults,
@@ -82,7 +82,7 @@ fn add_doubt(report: &mut Report, reason: &str) {
     if checks.checks.iter().all(|check| check.result == CheckResult::Passed) {
         report.answer = Some("Inconclusive. Isolation kept the worker from a service.".to_owned());
     }
-    checks.unknown("the worker can be checked", reason);
+    checks.unknown(report_card::checkable(), reason);
 }
 
 async fn check_lock(

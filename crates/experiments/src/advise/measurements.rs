@@ -16,7 +16,7 @@ use crate::{
 };
 use locklab_cli::ProcessCount;
 use locklab_locks::wait::RetryPolicy;
-use locklab_report::{CheckResult, Part};
+use locklab_report::{CheckResult, Claim, Part};
 use locklab_shop::{
     measure::sample,
     strategy::{Expected, Family, StrategyId},
@@ -88,8 +88,9 @@ pub async fn measure(
 ) -> (Part, Measurement) {
     let row = lock.definition();
     let load = load(case);
-    let title = compare::title(lock, &[load]);
-    let mut part = Part::new(format!("Test of {title}{}", scaled(case, &load)));
+    let title =
+        format!("Test of {}: {}{}", lock.name(), Load::describe(&[load]), scaled(case, &load));
+    let mut part = Part::new(format!("test.{}", lock.name()), title);
     let mut measurement = Measurement { race: None, paused: None };
     let policy = match row.family() {
         Family::LockFree => RetryPolicy::Jitter,
@@ -104,9 +105,10 @@ pub async fn measure(
     let race = race(harness, Cell { lock, policy }, &load, seed).await;
     if let Some(sample) = part.known(race) {
         checks::judge(&mut part, lock, &load, &[&sample]);
-        part.measure("throughput", "units/s", vec![sample.sold_per_s]);
+        part.measure("throughput", "throughput", "units/s", vec![sample.sold_per_s]);
         let p99 = sample::quantile(&sample.waits_ms, 0.99);
         part.measure(
+            "p99-latency",
             "p99 latency, excluding work",
             "ms",
             vec![p99].into_iter().filter(|it| it.is_finite()).collect(),
@@ -123,8 +125,15 @@ pub async fn measure(
 /// Shows what this lock cannot prevent: a holder pauses, another acquires the lock, and both write.
 pub async fn control(harness: &Harness, lock: StrategyId) -> Part {
     let name = lock.name();
-    let mut part = Part::new(format!("Test of {name}: the holder pauses past its TTL"));
-    if harness.allows(lock, &mut part, "the stale write is accepted") {
+    let mut part = Part::new(
+        format!("test.{name}"),
+        format!("Test of {name}: the holder pauses past its TTL"),
+    );
+    if harness.allows(
+        lock,
+        &mut part,
+        Claim::new("stale-write-accepted", "the stale write is accepted"),
+    ) {
         let settings = Settings::default();
         settings.record(stop(harness, lock, &mut part)).await;
         settings.show(&mut part);

@@ -7,8 +7,9 @@ use serde_json::json;
 
 use super::scratch_tables::{Buyer, Ledger, LockWait};
 use crate::ScenarioError;
+use locklab_lab_report::lock_outcome;
 use locklab_locks::error::BackendError;
-use locklab_report::{LockOutcome, Part, counted};
+use locklab_report::{Claim, Part, counted};
 use locklab_shop::stock::ledger::Tally;
 
 /// The days of arrival and departure.
@@ -37,22 +38,45 @@ enum Outcome {
     Rejected(String),
 }
 
-const EXPERIMENTS: [(&str, Protection); 5] = [
-    (
-        "if each guest checks for an overlap with FOR UPDATE, the room is booked twice",
-        Protection::Nothing,
-    ),
-    ("control: an exclusion constraint rejects the overlapping booking", Protection::Exclusion),
-    ("control: a unique constraint rejects a second booking of the same slot", Protection::Unique),
-    (
-        "control: if each guest locks the room's own row first, the second finds the room taken",
-        Protection::ParentLock,
-    ),
-    (
-        "control: under SERIALIZABLE, PostgreSQL rejects the second booking",
-        Protection::Serializable,
-    ),
-];
+fn experiments() -> [(Claim, Protection); 5] {
+    [
+        (
+            Claim::new(
+                "booked-twice",
+                "if each guest checks for an overlap with FOR UPDATE, the room is booked twice",
+            ),
+            Protection::Nothing,
+        ),
+        (
+            Claim::control(
+                "control-exclusion-constraint",
+                "an exclusion constraint rejects the overlapping booking",
+            ),
+            Protection::Exclusion,
+        ),
+        (
+            Claim::control(
+                "control-unique-constraint",
+                "a unique constraint rejects a second booking of the same slot",
+            ),
+            Protection::Unique,
+        ),
+        (
+            Claim::control(
+                "control-parent-lock",
+                "if each guest locks the room's own row first, the second finds the room taken",
+            ),
+            Protection::ParentLock,
+        ),
+        (
+            Claim::control(
+                "control-serializable",
+                "under SERIALIZABLE, PostgreSQL rejects the second booking",
+            ),
+            Protection::Serializable,
+        ),
+    ]
+}
 
 impl Protection {
     /// The statement that adds the constraint. It covers one room, so it needs no `btree_gist`.
@@ -96,7 +120,7 @@ pub async fn reproduce(ledger: &Ledger, part: &mut Part) -> Result<(), ScenarioE
     let table = &ledger.sales;
     let mut setup = ledger.open_session("setup").await?;
     setup.run(&format!("ALTER TABLE {table} ADD starts DATE, ADD ends DATE")).await?;
-    for (number, (claim, protection)) in EXPERIMENTS.into_iter().enumerate() {
+    for (number, (claim, protection)) in experiments().into_iter().enumerate() {
         let room = format!("room-{number}");
         ledger.create_product(&room, 1, 1).await?;
         if let Some(sql) = protection.constraint(table, &room) {
@@ -117,10 +141,10 @@ pub async fn reproduce(ledger: &Ledger, part: &mut Part) -> Result<(), ScenarioE
         );
         let initial = tally.initial;
         let totals = Tally { stock: tally.expected(), ..tally };
-        part.record_outcome("double-booking", LockOutcome::of(&totals, true, false));
-        part.check(claim, seen, is_met);
+        part.record_outcome("double-booking", lock_outcome(&totals, true, false));
+        part.check(claim.clone(), seen, is_met);
         part.evidence.push(json!({
-            "claim": claim, "steps": ledger.steps(),
+            "claim": claim.to_string(), "steps": ledger.steps(),
             "ledger": { "initial": initial, "sold": tally.sold, "oversold": tally.oversold() },
         }));
     }

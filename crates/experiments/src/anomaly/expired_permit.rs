@@ -11,7 +11,7 @@ use tokio_util::sync::CancellationToken;
 use super::private_redis::{LONG_TTL, PrivateRedis, SHORT_TTL, granted};
 use crate::{STEP_TIMEOUT, ScenarioError};
 use locklab_locks::{Lease, Semaphore, lease::metrics::LeaseMetrics};
-use locklab_report::Part;
+use locklab_report::{Claim, Part};
 
 const PERMITS: u32 = 3;
 /// How long the first calls have run when one more worker arrives.
@@ -82,18 +82,24 @@ pub async fn reproduce(redis: &PrivateRedis, part: &mut Part) -> Result<(), Scen
         )
     };
     part.check(
-        "if a permit expires during its call, the partner sees one call more than the limit",
+        Claim::new(
+            "limit-exceeded",
+            "if a permit expires during its call, the partner sees one call more than the limit",
+        ),
         seen(expiring, SHORT_TTL),
         expiring == PERMITS + 1,
     );
     part.check(
-        "control: if the TTL is longer than any call, the limit holds",
+        Claim::control("control-long-ttl", "if the TTL is longer than any call, the limit holds"),
         seen(lasting, LONG_TTL),
         lasting == PERMITS,
     );
     part.check(
-        "control: if permits are renewed, and a call stops when its permit is lost (`Semaphore`), \
-         the limit holds",
+        Claim::control(
+            "control-renewal",
+            "if permits are renewed, and a call stops when its permit is lost (`Semaphore`), the \
+             limit holds",
+        ),
         format!("{}. Renewals: {renewals}. Stopped calls: {cancelled}", seen(renewed, SHORT_TTL)),
         renewed <= PERMITS,
     );

@@ -9,7 +9,7 @@ use super::{
 };
 use crate::ScenarioError;
 use locklab_locks::error::BackendError;
-use locklab_report::Part;
+use locklab_report::{Claim, Part};
 
 const REPEATABLE_READ: &str = "BEGIN ISOLATION LEVEL REPEATABLE READ";
 const READ_COMMITTED: &str = "BEGIN ISOLATION LEVEL READ COMMITTED";
@@ -19,35 +19,49 @@ const LOCK_WITHIN: &str = "SELECT pg_advisory_xact_lock(?)";
 const LOCK_BEFORE: &str = "SELECT pg_advisory_lock(?)";
 
 /// One experiment: its claim, each buyer's opening statements, its writes and the expected result.
-type Arm = (&'static str, [&'static str; 2], Writes, ExpectedResult);
+type Arm = (Claim, [&'static str; 2], Writes, ExpectedResult);
 
-const ARMS: [Arm; 4] = [
-    (
-        "under REPEATABLE READ, the product is oversold if the transaction's first statement takes \
-         the lock",
-        [REPEATABLE_READ, LOCK_WITHIN],
-        Writes::Sale,
-        ExpectedResult::Misread,
-    ),
-    (
-        "control: if the lock is taken before BEGIN, there is no oversell",
-        [LOCK_BEFORE, REPEATABLE_READ],
-        Writes::Sale,
-        ExpectedResult::TurnedAway,
-    ),
-    (
-        "control: READ COMMITTED takes a new snapshot per statement, so there is no oversell",
-        [READ_COMMITTED, LOCK_WITHIN],
-        Writes::Sale,
-        ExpectedResult::TurnedAway,
-    ),
-    (
-        "control: if both transactions update the same row, PostgreSQL rejects the second update",
-        [REPEATABLE_READ, LOCK_WITHIN],
-        Writes::StockToo,
-        ExpectedResult::Failed,
-    ),
-];
+fn arms() -> [Arm; 4] {
+    [
+        (
+            Claim::new(
+                "oversell",
+                "under REPEATABLE READ, the product is oversold if the transaction's first \
+                 statement takes the lock",
+            ),
+            [REPEATABLE_READ, LOCK_WITHIN],
+            Writes::Sale,
+            ExpectedResult::Misread,
+        ),
+        (
+            Claim::control(
+                "control-lock-first",
+                "if the lock is taken before BEGIN, there is no oversell",
+            ),
+            [LOCK_BEFORE, REPEATABLE_READ],
+            Writes::Sale,
+            ExpectedResult::TurnedAway,
+        ),
+        (
+            Claim::control(
+                "control-read-committed",
+                "READ COMMITTED takes a new snapshot per statement, so there is no oversell",
+            ),
+            [READ_COMMITTED, LOCK_WITHIN],
+            Writes::Sale,
+            ExpectedResult::TurnedAway,
+        ),
+        (
+            Claim::control(
+                "control-same-row",
+                "if both transactions update the same row, PostgreSQL rejects the second update",
+            ),
+            [REPEATABLE_READ, LOCK_WITHIN],
+            Writes::StockToo,
+            ExpectedResult::Failed,
+        ),
+    ]
+}
 
 /// Two buyers want the same unit, and the second waits for the lock of the first.
 pub async fn reproduce(ledger: &Ledger, part: &mut Part) -> Result<(), ScenarioError> {
@@ -55,7 +69,7 @@ pub async fn reproduce(ledger: &Ledger, part: &mut Part) -> Result<(), ScenarioE
         "SELECT (SELECT units FROM {} WHERE item = ?) - (SELECT count(*) FROM {} WHERE item = ?)",
         ledger.stock, ledger.sales
     );
-    for (number, (claim, statements, writes, expected)) in ARMS.into_iter().enumerate() {
+    for (number, (claim, statements, writes, expected)) in arms().into_iter().enumerate() {
         let item = &*format!("unit-{number}");
         ledger.create_product(item, 1, 1).await?;
         // The key is random, because advisory locks are shared by all users of the database.

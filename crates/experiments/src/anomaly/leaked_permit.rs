@@ -7,7 +7,7 @@ use tokio::time::{self, Instant};
 use super::private_redis::{LONG_TTL, PrivateRedis, SHORT_TTL, granted};
 use crate::{STEP_TIMEOUT, ScenarioError};
 use locklab_locks::{Semaphore, lease::metrics::LeaseMetrics};
-use locklab_report::Part;
+use locklab_report::{Claim, Part};
 
 const PERMITS: u32 = 3;
 /// Takes a permit from a counter. KEYS: counter. ARGV: permits.
@@ -20,7 +20,10 @@ pub async fn reproduce(redis: &PrivateRedis, part: &mut Part) -> Result<(), Scen
     let (usable, ttl_ms) = with_counter(redis, "crashed", true).await?;
     let expiry = if ttl_ms < 0 { "has no TTL".to_owned() } else { format!("lasts {ttl_ms} ms") };
     part.check(
-        "if permits are counted with INCR and DECR, a crashed worker's permit never returns",
+        Claim::new(
+            "permit-leaked",
+            "if permits are counted with INCR and DECR, a crashed worker's permit never returns",
+        ),
         format!("{usable} of {PERMITS} permits can be used after the crash. The counter {expiry}"),
         usable == PERMITS - 1 && ttl_ms < 0,
     );
@@ -28,7 +31,7 @@ pub async fn reproduce(redis: &PrivateRedis, part: &mut Part) -> Result<(), Scen
 
     let (usable, _) = with_counter(redis, "released", false).await?;
     part.check(
-        "control: if no worker crashes, the counter loses no permit",
+        Claim::control("control-no-crash", "if no worker crashes, the counter loses no permit"),
         format!("{usable} of {PERMITS} permits can be used"),
         usable == PERMITS,
     );
@@ -36,7 +39,10 @@ pub async fn reproduce(redis: &PrivateRedis, part: &mut Part) -> Result<(), Scen
 
     let (usable, waited_ms) = with_deadlines(redis).await?;
     part.check(
-        "control: if each permit has its own deadline (`Semaphore`), it returns after its TTL",
+        Claim::control(
+            "control-deadlines",
+            "if each permit has its own deadline (`Semaphore`), it returns after its TTL",
+        ),
         format!(
             "{usable} of {PERMITS} permits were in use {waited_ms} ms after the crash. The TTL was \
              {} ms",

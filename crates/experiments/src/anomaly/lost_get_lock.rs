@@ -17,7 +17,7 @@ use crate::{
 };
 use locklab_lab::Lab;
 use locklab_locks::clients::sql::Dialect;
-use locklab_report::Part;
+use locklab_report::{Claim, Part};
 use locklab_shop::{
     order::Order,
     outcome::Outcome,
@@ -50,22 +50,31 @@ pub async fn reproduce(
     ledger: &Ledger,
     part: &mut Part,
 ) -> Result<(), ScenarioError> {
-    let claim = "if the buyer locks on one connection and writes on another connection, the \
-        product is oversold";
+    let claim = Claim::new(
+        "oversell",
+        "if the buyer locks on one connection and writes on another connection, the product is \
+         oversold",
+    );
     race(ledger, part, "elsewhere", WorkConnection::Other, (claim, ExpectedResult::Overlap))
         .await?;
-    let claim = "control: if the buyer locks and writes on the same connection, its write fails. \
-        There is no oversell";
+    let claim = Claim::control(
+        "control-same-connection",
+        "if the buyer locks and writes on the same connection, its write fails. There is no \
+         oversell",
+    );
     race(ledger, part, "there", WorkConnection::LockHolder, (claim, ExpectedResult::Failed))
         .await?;
     // The strategy is tried in a lab that sells from the same MySQL.
     let servers = [(Backend::MySql, databases.url(Dialect::MySql).await?)];
     let config = databases.config.with_servers(&servers).for_run(rand::random());
-    let claim = "control: `mysql-lock` checks its lock before it writes. The purchase ends with \
-        the outcome `lost`, so there is no oversell";
+    let claim = Claim::control(
+        "control-ownership-check",
+        "`mysql-lock` checks its lock before it writes. The purchase ends with the outcome `lost`, \
+         so there is no oversell",
+    );
     let result = async {
         let lab = Lab::open(&config).await?;
-        let result = check_ownership_first(&lab, ledger, claim, part).await;
+        let result = check_ownership_first(&lab, ledger, claim.clone(), part).await;
         lab.close().await;
         result
     };
@@ -80,7 +89,7 @@ async fn race(
     part: &mut Part,
     item: &str,
     works: WorkConnection,
-    claim: (&str, ExpectedResult),
+    claim: (Claim, ExpectedResult),
 ) -> Result<(), ScenarioError> {
     ledger.create_product(item, 1, 1).await?;
     // Named locks are server-wide, so the name includes the table's name.
@@ -127,7 +136,7 @@ async fn race(
 async fn check_ownership_first(
     lab: &Lab,
     ledger: &Ledger,
-    claim: &str,
+    claim: Claim,
     part: &mut Part,
 ) -> Result<(), ScenarioError> {
     let strategy = StrategyId::MysqlLock;
@@ -166,9 +175,9 @@ async fn check_ownership_first(
         totals(&tally)
     );
     let is_met = outcomes == [Outcome::Lost, Outcome::Sold] && (initial, sold) == (1, 1);
-    part.check(claim, observed, is_met);
+    part.check(claim.clone(), observed, is_met);
     part.evidence.push(json!({
-        "claim": claim, "killed": killed, "outcomes": outcomes, "steps": ledger.steps(),
+        "claim": claim.to_string(), "killed": killed, "outcomes": outcomes, "steps": ledger.steps(),
         "ledger": { "initial": initial, "sold": sold, "oversold": oversold },
     }));
     Ok(())

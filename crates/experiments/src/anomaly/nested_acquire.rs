@@ -9,7 +9,7 @@ use crate::ScenarioError;
 use locklab_locks::{
     Locks, OwnerToken, ReentrantLock, lease::metrics::LeaseMetrics, lock::watchdog::WatchdogLock,
 };
-use locklab_report::Part;
+use locklab_report::{Claim, Part};
 
 const NAME: &str = "order-7";
 /// The timeout of the nested acquire.
@@ -29,7 +29,11 @@ async fn plain(redis: &PrivateRedis, part: &mut Part) -> Result<(), ScenarioErro
     let holder: Option<String> = redis.send(&["GET", &format!("lock:{NAME}")]).await?;
     let is_own = holder.as_deref() == Some(outer.token().as_str());
     part.check(
-        "if a lock is not reentrant, a nested acquire waits for its own caller until it times out",
+        Claim::new(
+            "self-deadlock",
+            "if a lock is not reentrant, a nested acquire waits for its own caller until it times \
+             out",
+        ),
         format!(
             "the nested acquire {} after {waited_ms} ms. The key had {} token",
             if is_nested { "succeeded" } else { "timed out" },
@@ -51,7 +55,10 @@ async fn reentrant(redis: &PrivateRedis, part: &mut Part) -> Result<(), Scenario
     let is_nested = inner.is_some();
     let words = |is_granted| if is_granted { "got the lock" } else { "was rejected" };
     part.check(
-        "control: if both acquires pass the same owner (`ReentrantLock`), the nested one succeeds",
+        Claim::control(
+            "control-same-owner",
+            "if both acquires pass the same owner (`ReentrantLock`), the nested one succeeds",
+        ),
         format!("the nested acquire {} at its first attempt", words(is_nested)),
         is_nested,
     );
@@ -62,7 +69,10 @@ async fn reentrant(redis: &PrivateRedis, part: &mut Part) -> Result<(), Scenario
     let _ = outer.release().await;
     let after_outer = lock.try_acquire(NAME, &other, LONG_TTL).await?.is_some();
     part.check(
-        "control: the reentrant lock excludes another owner until the last release",
+        Claim::control(
+            "control-other-owner",
+            "the reentrant lock excludes another owner until the last release",
+        ),
         format!(
             "the other owner {} after the inner release, and {} after the outer one",
             words(after_inner),

@@ -9,6 +9,7 @@ use tokio::time::{self, Duration};
 
 use super::purchase_checks::{ExpectedResult, Purchase, PurchaseResult, StockRead, totals};
 use crate::{STEP_TIMEOUT, ScenarioError, harness::scratch_tables, poll};
+use locklab_lab_report::lock_outcome;
 use locklab_locks::{
     clients::{
         metrics::Op,
@@ -17,7 +18,7 @@ use locklab_locks::{
     error::BackendError,
     token::OwnerToken,
 };
-use locklab_report::{LockOutcome, Part};
+use locklab_report::{Claim, Part};
 use locklab_shop::stock::ledger::Tally;
 
 /// The two tables of a run, and a record of all that was sent to the database.
@@ -175,7 +176,7 @@ impl Ledger {
         &self,
         part: &mut Part,
         item: &str,
-        (claim, expected): (&str, ExpectedResult),
+        (claim, expected): (Claim, ExpectedResult),
         narrative: String,
         purchases: &[Purchase],
     ) -> Result<(), ScenarioError> {
@@ -186,12 +187,13 @@ impl Ledger {
         let mut observed = vec![narrative];
         observed.extend(purchases.iter().map(Purchase::seen));
         observed.push(totals(&tally));
-        let anomaly = part.title.split(':').next().unwrap_or_default().to_owned();
+        let anomaly = part.id.clone();
         let counted = Tally { stock: tally.expected(), ..tally };
-        part.record_outcome(&anomaly, LockOutcome::of(&counted, true, false));
-        part.check(claim, observed.join(". "), expected.is_met(purchases, &tally));
+        part.record_outcome(anomaly.as_str(), lock_outcome(&counted, true, false));
+        part.check(claim.clone(), observed.join(". "), expected.is_met(purchases, &tally));
         part.evidence.push(json!({
-            "claim": claim, "expected": expected, "purchases": purchases, "steps": self.steps(),
+            "claim": claim.to_string(), "expected": expected, "purchases": purchases,
+            "steps": self.steps(),
             "ledger": { "initial": initial, "sold": sold, "oversold": oversold },
         }));
         Ok(())

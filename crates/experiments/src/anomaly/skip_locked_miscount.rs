@@ -7,17 +7,22 @@ use super::{
     scratch_tables::{Ledger, Writes},
 };
 use crate::ScenarioError;
-use locklab_report::Part;
+use locklab_report::{Claim, Part};
 
 const UNITS: i64 = 2;
 
 /// Counts sales while one sale is locked. The control picks unlocked rows instead.
 pub async fn reproduce(ledger: &Ledger, part: &mut Part) -> Result<(), ScenarioError> {
-    let claim =
-        "if the buyer counts sales with SKIP LOCKED, it misses a locked row and oversells by 1";
+    let claim = Claim::new(
+        "oversell",
+        "if the buyer counts sales with SKIP LOCKED, it misses a locked row and oversells by 1",
+    );
     let skips = " FOR UPDATE SKIP LOCKED";
     count(ledger, part, "counted", skips, (claim, ExpectedResult::Misread)).await?;
-    let claim = "control: if the buyer counts sales without SKIP LOCKED, there is no oversell";
+    let claim = Claim::control(
+        "control-plain-count",
+        "if the buyer counts sales without SKIP LOCKED, there is no oversell",
+    );
     count(ledger, part, "counted-all", "", (claim, ExpectedResult::TurnedAway)).await?;
     pick(ledger, part).await
 }
@@ -29,7 +34,7 @@ async fn count(
     part: &mut Part,
     item: &str,
     how: &str,
-    claim: (&str, ExpectedResult),
+    claim: (Claim, ExpectedResult),
 ) -> Result<(), ScenarioError> {
     ledger.create_product(item, 1, UNITS).await?;
     let mut past = ledger.open_session("past").await?;
@@ -86,8 +91,11 @@ async fn pick(ledger: &Ledger, part: &mut Part) -> Result<(), ScenarioError> {
         }
         purchases.push(buyer.decide(item, stock_read, Writes::Sale).await);
     }
-    let claim = "control: if each unit has its own row, buyers can claim rows with SKIP LOCKED. \
-        Each unit is sold once";
+    let claim = Claim::control(
+        "control-row-per-unit",
+        "if each unit has its own row, buyers can claim rows with SKIP LOCKED. Each unit is sold \
+         once",
+    );
     let narrative =
         "every buyer tried to claim a row before the first buyer committed. Each buyer \
         counted only its claimed row as stock"

@@ -9,7 +9,7 @@ use super::{
 };
 use crate::ScenarioError;
 use locklab_locks::error::BackendError;
-use locklab_report::Part;
+use locklab_report::{Claim, Part};
 
 /// Which stock value the waiting buyer acts on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -39,36 +39,48 @@ pub async fn reproduce(ledger: &Ledger, part: &mut Part) -> Result<(), ScenarioE
     };
     let arms = [
         (
-            "under REPEATABLE READ, a plain SELECT after FOR UPDATE returns stale stock, so the \
-             product is oversold",
+            Claim::new(
+                "oversell",
+                "under REPEATABLE READ, a plain SELECT after FOR UPDATE returns stale stock, so \
+                 the product is oversold",
+            ),
             begin("OFF", "REPEATABLE READ"),
             DecisionBasis::OnRead,
             ExpectedResult::Misread,
         ),
         (
-            "control: if the buyer uses the row that FOR UPDATE returned, there is no oversell",
+            Claim::control(
+                "control-locked-row",
+                "if the buyer uses the row that FOR UPDATE returned, there is no oversell",
+            ),
             begin("OFF", "REPEATABLE READ"),
             DecisionBasis::OnRow,
             ExpectedResult::TurnedAway,
         ),
         (
-            "control: under READ COMMITTED, a plain SELECT returns the current stock, so there is \
-             no oversell",
+            Claim::control(
+                "control-read-committed",
+                "under READ COMMITTED, a plain SELECT returns the current stock, so there is no \
+                 oversell",
+            ),
             begin("OFF", "READ COMMITTED"),
             DecisionBasis::OnRead,
             ExpectedResult::TurnedAway,
         ),
         (
-            "control: with innodb_snapshot_isolation on, MariaDB rejects the second buyer's SELECT \
-             … FOR UPDATE",
+            Claim::control(
+                "control-snapshot-isolation",
+                "with innodb_snapshot_isolation on, MariaDB rejects the second buyer's SELECT … \
+                 FOR UPDATE",
+            ),
             begin("ON", "REPEATABLE READ"),
             DecisionBasis::OnRead,
             ExpectedResult::Failed,
         ),
     ];
     let count = if has_snapshot_isolation { arms.len() } else { arms.len() - 1 };
-    for (number, (claim, begin, basis, expected)) in arms.iter().take(count).enumerate() {
-        race(ledger, part, &format!("unit-{number}"), (begin, *basis), (claim, *expected)).await?;
+    for (number, (claim, begin, basis, expected)) in arms.into_iter().take(count).enumerate() {
+        race(ledger, part, &format!("unit-{number}"), (&begin, basis), (claim, expected)).await?;
     }
     Ok(())
 }
@@ -78,7 +90,7 @@ async fn race(
     part: &mut Part,
     item: &str,
     (begin, basis): (&str, DecisionBasis),
-    claim: (&str, ExpectedResult),
+    claim: (Claim, ExpectedResult),
 ) -> Result<(), ScenarioError> {
     ledger.create_product(item, 1, 1).await?;
     let plain = format!("SELECT stock FROM {} WHERE item = ?", ledger.stock);

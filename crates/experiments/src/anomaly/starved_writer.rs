@@ -6,7 +6,7 @@ use serde_json::json;
 use super::private_redis::{LONG_TTL, PrivateRedis, granted};
 use crate::{STEP_TIMEOUT, ScenarioError, poll};
 use locklab_locks::{RwLock, lease::metrics::LeaseMetrics};
-use locklab_report::Part;
+use locklab_report::{Claim, Part};
 
 /// How many new readers may arrive while the writer waits.
 const READERS: u32 = 100;
@@ -24,7 +24,7 @@ struct Wait {
 }
 
 pub async fn reproduce(redis: &PrivateRedis, part: &mut Part) -> Result<(), ScenarioError> {
-    let mut check = |claim: &str, case: &str, wait: Wait, is_starved: bool| {
+    let mut check = |claim: Claim, case: &str, wait: Wait, is_starved: bool| {
         let Wait { overtakers, has_written } = wait;
         let result = if has_written { "got the lock" } else { "was still waiting" };
         let expected = if is_starved { (READERS, false) } else { (0, true) };
@@ -33,19 +33,28 @@ pub async fn reproduce(redis: &PrivateRedis, part: &mut Part) -> Result<(), Scen
         part.evidence.push(json!({ "case": case, "overtakers": overtakers, "wrote": has_written }));
     };
     check(
-        "if new readers may join current readers, overlapping readers starve a waiting writer",
+        Claim::new(
+            "writer-starved",
+            "if new readers may join current readers, overlapping readers starve a waiting writer",
+        ),
         "overlapping readers",
         read_preferring(redis, "overlapping", true).await?,
         true,
     );
     check(
-        "control: if readers do not overlap, the writer gets the same lock",
+        Claim::control(
+            "control-no-overlap",
+            "if readers do not overlap, the writer gets the same lock",
+        ),
         "consecutive readers",
         read_preferring(redis, "consecutive", false).await?,
         false,
     );
     check(
-        "control: if a waiting writer blocks new readers (`RwLock`), it is next",
+        Claim::control(
+            "control-write-preferring",
+            "if a waiting writer blocks new readers (`RwLock`), it is next",
+        ),
         "rw-lock",
         write_preferring(redis).await?,
         false,

@@ -21,7 +21,7 @@ use locklab_locks::{
     },
     error::BackendError,
 };
-use locklab_report::Part;
+use locklab_report::{Claim, Part};
 
 /// A boolean query result, and the PostgreSQL session that returned it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
@@ -69,10 +69,15 @@ pub async fn reproduce(databases: &Databases, part: &mut Part) -> Result<(), Sce
     let direct = databases.connect(Dialect::Postgres, server.url()).await?;
     let pooled = Pooled { pooler, pooler_client, direct };
     judge_stranded(part, &leak_lock(&pooled).await?);
-    let claim = "control: without PgBouncer, the lock is released when its client disconnects";
+    let claim = Claim::control(
+        "control-direct",
+        "without PgBouncer, the lock is released when its client disconnects",
+    );
     judge_free(part, claim, &acquire_and_release(&pooled, LockScope::Session).await?);
-    let claim =
-        "control: behind PgBouncer, a lock taken with pg_advisory_xact_lock is released at commit";
+    let claim = Claim::control(
+        "control-transaction-lock",
+        "behind PgBouncer, a lock taken with pg_advisory_xact_lock is released at commit",
+    );
     judge_free(part, claim, &acquire_and_release(&pooled, LockScope::Transaction).await?);
     pooled.pooler.stop().await;
     Ok(())
@@ -198,7 +203,10 @@ fn judge_stranded(part: &mut Part, attempts: &LockAttempts) {
     let owner = taken.session;
     let is_by = |reply: &LockReply, yes, same| reply.yes == yes && (reply.session == owner) == same;
     part.check(
-        "PgBouncer sends the unlock to a different server session, so the lock is not released",
+        Claim::new(
+            "unlock-misrouted",
+            "PgBouncer sends the unlock to a different server session, so the lock is not released",
+        ),
         format!(
             "the lock was acquired in session {owner}. Then pg_advisory_unlock {}",
             format_reply(released.as_ref())
@@ -206,25 +214,31 @@ fn judge_stranded(part: &mut Part, attempts: &LockAttempts) {
         taken.yes && released.as_ref().is_some_and(|released| is_by(released, false, false)),
     );
     part.check(
-        "after the holder disconnects, the next client cannot acquire the lock",
+        Claim::new(
+            "next-client-blocked",
+            "after the holder disconnects, the next client cannot acquire the lock",
+        ),
         format!("pg_try_advisory_lock {}", format_reply(Some(next))),
         is_by(next, false, false),
     );
     part.check(
-        "if PgBouncer gives another client the holder's server session, that client acquires the \
-         lock immediately",
+        Claim::new(
+            "lock-inherited",
+            "if PgBouncer gives another client the holder's server session, that client acquires \
+             the lock immediately",
+        ),
         format!("pg_try_advisory_lock {}", format_reply(same.as_ref())),
         same.as_ref().is_some_and(|same| is_by(same, true, true)),
     );
     part.check(
-        "the lock is still held after all clients have finished",
+        Claim::new("lock-stranded", "the lock is still held after all clients have finished"),
         format!("the lock is held by {}", format_holders(holders)),
         matches!(holders.as_slice(), [(holder, _)] if *holder == owner),
     );
     part.evidence.push(json!(attempts));
 }
 
-fn judge_free(part: &mut Part, claim: &str, attempts: &LockAttempts) {
+fn judge_free(part: &mut Part, claim: Claim, attempts: &LockAttempts) {
     let LockAttempts { taken, meanwhile, holders, next, .. } = attempts;
     let observed = format!(
         "the lock was acquired in session {}. While it was held, another client's attempt {}. \
@@ -271,7 +285,7 @@ mod tests {
     }
 
     fn result(judge: impl Fn(&mut Part, &LockAttempts), attempts: &LockAttempts) -> Vec<bool> {
-        let mut part = Part::new("a lock");
+        let mut part = Part::new("test", "a lock");
         judge(&mut part, attempts);
         part.checks.iter().map(|check| check.result == CheckResult::Passed).collect()
     }
@@ -303,7 +317,10 @@ mod tests {
     #[test]
     fn control_lock_must_be_held_then_released() {
         let result = |attempts: LockAttempts| {
-            result(|part, attempts| judge_free(part, "it is free", attempts), &attempts)
+            result(
+                |part, attempts| judge_free(part, Claim::new("free", "it is free"), attempts),
+                &attempts,
+            )
         };
         let next = LockReply { session: 2, yes: true };
         let free = || LockAttempts { holders: Vec::new(), next, ..attempts() };

@@ -10,7 +10,7 @@ use super::{
 };
 use locklab_cli::ChooseTtlArgs;
 use locklab_report::{
-    Part, Picture,
+    Claim, Part, Picture,
     picture::{Curve, Curves, Group},
 };
 use locklab_shop::{outcome::Outcome, strategy::StrategyId};
@@ -23,6 +23,8 @@ const TAIL_STEPS: [f64; 5] = [1.5, 2.0, 3.0, 5.0, 10.0];
 const STRICT_ALPHA: f64 = 1e-4;
 /// The label of the recommended TTL among the candidates.
 pub const RECOMMENDED: &str = "recommended";
+/// The id of the shortest candidate. The other ids are also the labels.
+pub const HALF_P50: &str = "half-p50";
 /// The floating-point error tolerated in a percentage, in units of the last displayed digit.
 const NOISE: f64 = 1e-6;
 /// A risk that the samples cannot show.
@@ -80,7 +82,10 @@ type Candidate = (&'static str, Duration, Option<TtlTrial>);
 pub fn undisturbed(part: &mut Part, purchases: &[TimedPurchase], planned: usize) {
     let is_good = |it: &&TimedPurchase| it.outcome == Outcome::Sold && !it.violated;
     let good = purchases.iter().filter(is_good).count();
-    let claim = "with a very long TTL, every purchase succeeds and no lock expires";
+    let claim = Claim::new(
+        "no-expiry",
+        "with a very long TTL, every purchase succeeds and no lock expires",
+    );
     part.check(
         claim,
         format!("{good} of {planned} purchases succeeded with a valid lock"),
@@ -99,7 +104,12 @@ pub fn quantiles(samples: &Samples, part: &mut Part) {
         vec![name.to_owned(), format!("{:.1}", samples.quantile(q)), note]
     };
     let rows = [("p50", 0.5), ("p90", 0.9), ("p99", 0.99), ("p99.9", 0.999), ("max", 1.0)].map(row);
-    part.table(format!("Hold times (samples: {n})"), &["quantile", "ms", ""], rows.to_vec());
+    part.table(
+        "quantiles",
+        format!("Hold times (samples: {n})"),
+        &[("quantile", "quantile"), ("hold-ms", "ms"), ("note", "")],
+        rows.to_vec(),
+    );
     let mut groups = vec![Group::new("hold time", samples.holds.clone())];
     if !samples.are_given {
         groups.push(Group::new("work", samples.works.clone()));
@@ -154,23 +164,25 @@ fn candidates(samples: &Samples) -> Vec<TtlRisk> {
 /// Lists how often each TTL would be exceeded, and chooses the shortest within the risk. Returns
 /// the conclusion, and the TTL if there is one.
 pub fn risks(samples: &Samples) -> (Part, String, Option<Duration>) {
-    let mut part = Part::new("Risk and cost of each TTL");
+    let mut part = Part::new("risk", "Risk and cost of each TTL");
     let ttl_risk = candidates(samples);
     let longest = &ttl_risk[ttl_risk.len() - 1];
     let columns = [
-        "TTL",
-        "lockout after a crash",
-        "samples over TTL",
-        "probability",
-        "95% CI",
-        "violations per million",
+        ("ttl", "TTL"),
+        ("lockout", "lockout after a crash"),
+        ("samples-over", "samples over TTL"),
+        ("probability", "probability"),
+        ("confidence-interval", "95% CI"),
+        ("violations-per-million", "violations per million"),
     ];
     let title = "Probability that the lock expires mid-work, with Clopper-Pearson intervals. If \
         none of n samples exceeds the TTL, the one-sided bound is about 3/n";
-    part.table(title, &columns, ttl_risk.iter().map(TtlRisk::row).collect());
+    part.table("risk", title, &columns, ttl_risk.iter().map(TtlRisk::row).collect());
     part.pictures.push(Picture::Lines(lines(samples, longest.multiple)));
-    let claim =
-        format!("at most {} of purchases exceed the recommended TTL", percent(samples.risk));
+    let claim = Claim::new(
+        "risk-met",
+        format!("at most {} of purchases exceed the recommended TTL", percent(samples.risk)),
+    );
     let n = samples.holds.len();
     let needed = samples_for(1.0 - samples.risk);
     let chosen = ttl_risk.iter().find(|ttl_risk| ttl_risk.bounds.1 <= samples.risk);
@@ -204,7 +216,7 @@ pub fn risks(samples: &Samples) -> (Part, String, Option<Duration>) {
 /// The probability that each TTL is exceeded, with its bounds, up to `max` times the p99.
 fn lines(samples: &Samples, max: f64) -> Curves {
     let names = ["measured", "lower bound (95%)", "upper bound (95%)"];
-    let mut lines = names.map(|name| Curve { name: name.to_owned(), points: Vec::new() });
+    let mut lines = names.map(|name| Curve::new(name, Vec::new()));
     for step in 1..=40 {
         let TtlRisk { multiple, longer, bounds: (low, high), .. } =
             TtlRisk::new(samples, max * f64::from(step) / 40.0);
@@ -224,7 +236,7 @@ fn lines(samples: &Samples, max: f64) -> Curves {
 /// A caveat, if the recommended TTL was exceeded far more often than the imported hold times
 /// predict.
 pub fn caveat(samples: &Samples, candidates: &[Candidate]) -> Option<String> {
-    let (_, ttl, trial) = candidates.iter().find(|(label, ..)| *label == RECOMMENDED)?;
+    let (_, ttl, trial) = candidates.iter().find(|(id, ..)| *id == RECOMMENDED)?;
     let trial = trial.as_ref().filter(|_| samples.are_given)?;
     let outlasted = Proportion { k: trial.violated() as u64, n: trial.purchases.len() as u64 };
     let is_more = outlasted.n > 0 && outlasted.interval(ALPHA).0 > samples.risk;
@@ -244,7 +256,10 @@ pub fn trials(samples: &Samples, candidates: &[Candidate], part: &mut Part) {
     let purchases = done.flat_map(|(ttl, trial)| trial.purchases.iter().map(move |it| (ttl, it)));
     let all = purchases.clone().count();
     let wrong = purchases.filter(|(ttl, purchase)| is_wrong(samples, *ttl, purchase)).count();
-    let claim = "a TTL violation is recorded if and only if the purchase exceeds its TTL";
+    let claim = Claim::new(
+        "violations-recorded",
+        "a TTL violation is recorded if and only if the purchase exceeds its TTL",
+    );
     if all > 0 {
         part.check(claim, format!("{wrong} of {all} purchases were misreported"), wrong == 0);
     }
@@ -255,12 +270,20 @@ pub fn trials(samples: &Samples, candidates: &[Candidate], part: &mut Part) {
         "the same distribution".to_owned()
     };
     let title = format!("Predicted and observed TTL violations, with work sampled from {from}");
-    let columns = ["TTL", "predicted", "expected range", "observed", "sold", "oversold"];
-    part.table(title, &columns, rows);
+    let columns = [
+        ("ttl", "TTL"),
+        ("predicted", "predicted"),
+        ("expected-range", "expected range"),
+        ("observed", "observed"),
+        ("sold", "sold"),
+        ("oversold", "oversold"),
+    ];
+    part.table("validation", title, &columns, rows);
 }
 
 /// Checks the result of one ttl against its prediction, and returns its row of the table.
-fn compare(samples: &Samples, (label, ttl, trial): &Candidate, part: &mut Part) -> Vec<String> {
+fn compare(samples: &Samples, (id, ttl, trial): &Candidate, part: &mut Part) -> Vec<String> {
+    let label = if *id == HALF_P50 { "half of p50" } else { id };
     let predicted = percent(Proportion::above(&samples.holds, samples.limit(*ttl)).ratio());
     let mut row = vec![format!("{ttl:?}, {label}"), predicted.clone()];
     let Some(trial) = trial else {
@@ -275,7 +298,10 @@ fn compare(samples: &Samples, (label, ttl, trial): &Candidate, part: &mut Part) 
     let range = range((min, max));
     let observed = format!("{violated} of {}", final_state.n);
     part.check(
-        format!("a TTL of {ttl:?} ({label}) is violated as often as predicted"),
+        Claim::new(
+            format!("as-predicted.{id}"),
+            format!("a TTL of {ttl:?} ({label}) is violated as often as predicted"),
+        ),
         format!(
             "the predicted violation rate was {predicted}. With backend latency and sampling \
              error, the expected range was {range}. {observed} purchases ({}) exceeded the TTL. \
@@ -294,8 +320,10 @@ fn compare(samples: &Samples, (label, ttl, trial): &Candidate, part: &mut Part) 
 /// The control: a TTL that is too short must be seen to be exceeded. It tests Locklab, and not the
 /// user's samples, so it is left out where their hold times are too long or too short for it.
 fn control(samples: &Samples, part: &mut Part, candidate: Option<&Candidate>) {
-    let claim =
-        "control: a TTL below the p50 hold time causes TTL violations, and Locklab detects them";
+    let claim = Claim::control(
+        "control-violations",
+        "a TTL below the p50 hold time causes TTL violations, and Locklab detects them",
+    );
     let Some((_, ttl, Some(trial))) = candidate else { return };
     if millis(*ttl) >= samples.quantile(0.5) {
         return;
@@ -380,7 +408,7 @@ mod tests {
             };
             let trial =
                 TtlTrial { purchases: (0..20).map(purchase).collect(), ..TtlTrial::default() };
-            let mut part = Part::default();
+            let mut part = Part::new("test", "a test");
             let row = compare(&samples, &("p50", ttl(5.0), Some(trial)), &mut part);
             assert_eq!(row[2], "10.0% to 90.0%");
             let is_met = part.checks[0].result == locklab_report::CheckResult::Passed;

@@ -46,7 +46,17 @@ pub async fn load(
 /// How the file was read.
 pub fn input_table(HoldTimes { rows, column, unit, skipped, .. }: &HoldTimes) -> Table {
     let row = vec![column.clone(), unit.clone(), rows.to_string(), skipped.describe()];
-    Table::new("Input", &["column", "unit", "rows read", "rows skipped"], vec![row])
+    Table::new(
+        "input",
+        "Input",
+        &[
+            ("column", "column"),
+            ("unit", "unit"),
+            ("rows-read", "rows read"),
+            ("rows-skipped", "rows skipped"),
+        ],
+        vec![row],
+    )
 }
 
 fn read(path: &Path, options: Options<'_>) -> Result<HoldTimes, ScenarioError> {

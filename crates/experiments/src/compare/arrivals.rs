@@ -18,8 +18,8 @@ use crate::{
         settings,
     },
 };
+use locklab_lab_report::RunEntry;
 use locklab_locks::wait::precise_timer;
-use locklab_report::RunEntry;
 use locklab_shop::{
     measure::{clock, sample},
     order::{Order, receipt::Receipt},

@@ -27,8 +27,9 @@ use crate::{
     },
 };
 use locklab_lab::Lab;
+use locklab_lab_report::RunEntry;
 use locklab_locks::wait::RetryPolicy;
-use locklab_report::{LockOutcome, RunEntry};
+use locklab_report::LockOutcome;
 use locklab_shop::{
     measure::{cpu, sample},
     product::Product,

@@ -70,12 +70,20 @@ pub fn table(axis: Axis, ranking: &Ranking<'_>) -> Table {
             .join(", "),
         ]
     };
-    let columns = ["strategy", "retry", "copes with", "p99 ms", "breaks at", "cause"];
+    let columns = [
+        ("strategy", "strategy"),
+        ("retry", "retry"),
+        ("value", "copes with"),
+        ("p99-ms", "p99 ms"),
+        ("breaks-at", "breaks at"),
+        ("cause", "cause"),
+    ];
     let title = format!(
         "Capacity ({}). A strategy copes if 99% of its clients buy and no backlog grows",
         axis.label()
     );
-    Table::new(title, &columns, ranking.0.iter().copied().map(row).collect()).with_keys(2)
+    Table::new("capacity", title, &columns, ranking.0.iter().copied().map(row).collect())
+        .with_keys(2)
 }
 
 fn p99_with_range(Point { p99_ms, run_p99s_ms: runs, .. }: &Point) -> String {

@@ -76,7 +76,7 @@ impl Load {
     };
 
     /// The loads of a comparison in words, for a title. They differ in at most one flag.
-    pub(super) fn describe(loads: &[Self]) -> String {
+    pub fn describe(loads: &[Self]) -> String {
         let Some(Self { rate, products, work, tail, ttl, processes, .. }) = loads.last() else {
             return String::new();
         };

@@ -8,6 +8,7 @@ use super::{
     load::{Cell, Load},
     ranking::{Ranking, Series, Verdict},
 };
+use locklab_lab_report::chart;
 use locklab_locks::wait::RetryPolicy;
 use locklab_report::{Part, Picture, Table, counted, picture::Group, summary::rough};
 use locklab_shop::{measure::sample, strategy::Family};
@@ -27,11 +28,26 @@ pub fn figures(part: &mut Part, policies: &[RetryPolicy], samples: &[&Sample]) {
             let own = samples.iter().filter(|it| it.cell.policy == *policy).map(|it| of(it));
             own.filter(|it| it.is_finite()).collect::<Vec<_>>()
         };
-        part.measure(format!("retry={name}: throughput"), "units/s", known(|it| it.sold_per_s));
+        part.measure(
+            format!("throughput.{name}"),
+            format!("retry={name}: throughput"),
+            "units/s",
+            known(|it| it.sold_per_s),
+        );
         let title = format!("retry={name}: p99 latency, excluding work");
-        part.measure(title, "ms", known(|it| sample::quantile(&it.waits_ms, 0.99)));
+        part.measure(
+            format!("p99-latency.{name}"),
+            title,
+            "ms",
+            known(|it| sample::quantile(&it.waits_ms, 0.99)),
+        );
         let failed = known(|it| 100.0 * it.traffic.turned_away as f64 / it.purchases as f64);
-        part.measure(format!("retry={name}: failed purchases"), "%", failed);
+        part.measure(
+            format!("failed.{name}"),
+            format!("retry={name}: failed purchases"),
+            "%",
+            failed,
+        );
     }
 }
 
@@ -56,10 +72,18 @@ fn overview(part: &mut Part, best: &[(CellSamples<'_>, &Series)]) {
             format!("{bar} {}", warning.unwrap_or_default()).trim_end().to_owned(),
         ]
     };
-    let columns = ["strategy", "retry", "sold/s", "p99 ms", "failed", ""];
+    let columns = [
+        ("strategy", "strategy"),
+        ("retry", "retry"),
+        ("throughput", "sold/s"),
+        ("p99-ms", "p99 ms"),
+        ("turned-away", "failed"),
+        ("bar", ""),
+    ];
     let title = "Throughput with the best retry policy, and p99 latency of the sales, excluding \
         work (--html FILE has the details)";
-    part.tables.push(Table::new(title, &columns, best.iter().map(row).collect()).with_keys(2));
+    part.tables
+        .push(Table::new("best", title, &columns, best.iter().map(row).collect()).with_keys(2));
     let speeds = best.iter().map(|(of, _)| of.group(&of.name(), |it| it.sold_per_s)).collect();
     part.pictures.push(Picture::bars("Throughput", "units/s", speeds));
 }
@@ -97,7 +121,7 @@ pub fn side_by_side(
         Some((CellSamples { cell: samples.first()?.cell, samples }, series))
     });
     let best: Vec<_> = best.collect();
-    let mut part = Part::new(title(best.len(), policies, load));
+    let mut part = Part::new("comparison", title(best.len(), policies, load));
     overview(&mut part, &best);
     let cells: Vec<CellSamples<'_>> = cells
         .iter()
@@ -108,15 +132,17 @@ pub fn side_by_side(
         })
         .filter(|of| !of.samples.is_empty())
         .collect();
-    for (title, columns) in TABLES {
-        let heads = ["strategy", "retry"].into_iter().chain(columns.iter().map(|column| column.0));
+    for (id, title, columns) in TABLES {
+        let keys = [("strategy", "strategy"), ("retry", "retry")];
+        let heads = Vec::from_iter(keys.into_iter().chain(columns.iter().map(|column| column.0)));
         let row = |of: &CellSamples<'_>| {
             let names = [of.lock(), of.retry().unwrap_or(UNKNOWN)].map(str::to_owned).into_iter();
             names.chain(columns.iter().map(|column| of.column(column))).collect()
         };
-        let heads: Vec<&str> = heads.collect();
+
         let rows = cells.iter().map(row).collect();
-        part.tables.push(Table { is_detail: true, ..Table::new(title, &heads, rows).with_keys(2) });
+        part.tables
+            .push(Table { is_detail: true, ..Table::new(id, title, &heads, rows).with_keys(2) });
     }
     for policy in policies {
         let own = cells.iter().filter(|of| of.retry().is_none_or(|it| it == policy.name()));
@@ -130,7 +156,7 @@ pub fn side_by_side(
         let waits_ms =
             |of: &CellSamples<'_>| of.samples.iter().flat_map(|it| it.waits_ms.clone()).collect();
         let group_of = |of: &CellSamples<'_>| match of.failed() {
-            0.0 => Group::new(&of.name(), waits_ms(of)),
+            0.0 => chart::group(&of.name(), waits_ms(of)),
             share => {
                 Group::new(&format!("{} ({} failed)", of.name(), percent(share)), waits_ms(of))
             }
@@ -241,7 +267,8 @@ impl CellSamples<'_> {
     }
 
     fn group(&self, name: &str, of: fn(&Sample) -> f64) -> Group {
-        Group::new(name, self.values(of))
+        let is_unsafe = !self.cell.lock.definition().is_safe_on_many();
+        Group { is_unsafe, ..Group::new(name, self.values(of)) }
     }
 
     fn column(&self, (_, sum, of): &Column) -> String {
@@ -297,48 +324,56 @@ enum Aggregate {
 }
 
 /// A table column: its heading, its aggregation, and the value of a run.
-type Column = (&'static str, Aggregate, fn(&Sample) -> f64);
+type Column = (locklab_report::Column, Aggregate, fn(&Sample) -> f64);
 
-const TABLES: [(&str, &[Column]); 4] = [
+const TABLES: [(&str, &str, &[Column]); 4] = [
     (
+        "latency",
         "Throughput, and latency excluding work (min to max over runs). A sale that ends after the \
          run counts by the share of its work within the run. p50 and p99 omit the purchases \
          that failed. With fewer than 100 sales in a \
          run, p99 is the maximum. In all tables, – means not measured",
         &[
-            ("sold/s", Aggregate::Spread, |it| it.sold_per_s),
-            ("p50 ms", Aggregate::Median, |it| sample::median(&it.waits_ms)),
-            ("p99 ms", Aggregate::Spread, |it| sample::quantile(&it.waits_ms, 0.99)),
-            ("failed", Aggregate::ShareOfPurchases, |it| it.traffic.turned_away as f64),
+            (("throughput", "sold/s"), Aggregate::Spread, |it| it.sold_per_s),
+            (("p50-ms", "p50 ms"), Aggregate::Median, |it| sample::median(&it.waits_ms)),
+            (("p99-ms", "p99 ms"), Aggregate::Spread, |it| sample::quantile(&it.waits_ms, 0.99)),
+            (("turned-away", "failed"), Aggregate::ShareOfPurchases, |it| {
+                it.traffic.turned_away as f64
+            }),
         ],
     ),
     (
+        "fairness",
         "Hold time, handoff latency and fairness. Starvation is the longest time that a client \
          went without a sale. Fairness is Jain's index of units per client",
         &[
-            ("hold ms", Aggregate::Median, |it| sample::median(&it.holds_ms)),
-            ("handoff ms", Aggregate::Median, |it| sample::median(&it.hand_offs_ms)),
-            ("starvation ms", Aggregate::Median, |it| it.longest_ms),
-            ("fairness", Aggregate::Median, |it| it.fairness),
+            (("hold-ms", "hold ms"), Aggregate::Median, |it| sample::median(&it.holds_ms)),
+            (("handoff-ms", "handoff ms"), Aggregate::Median, |it| {
+                sample::median(&it.hand_offs_ms)
+            }),
+            (("starvation-ms", "starvation ms"), Aggregate::Median, |it| it.longest_ms),
+            (("fairness", "fairness"), Aggregate::Median, |it| it.fairness),
         ],
     ),
     (
+        "cost",
         "Cost per sale: attempts and CPU time. Locklab's CPU time includes the clients. A server's \
          CPU time is shown only if the server is embedded and used at least 50 ms in total",
         &[
-            ("attempts per sale", Aggregate::Median, |it| it.tries_per_sale),
-            ("Locklab µs", Aggregate::Median, |it| it.cpu_us),
-            ("servers µs", Aggregate::MeanCpuTime, |it| it.servers_cpu_us),
+            (("attempts", "attempts per sale"), Aggregate::Median, |it| it.tries_per_sale),
+            (("locklab-cpu-us", "Locklab µs"), Aggregate::Median, |it| it.cpu_us),
+            (("servers-cpu-us", "servers µs"), Aggregate::MeanCpuTime, |it| it.servers_cpu_us),
         ],
     ),
     (
+        "totals",
         "Ledger totals over all runs",
         &[
-            ("sold", Aggregate::Total, |it| it.sold as f64),
-            ("oversold", Aggregate::Total, |it| it.oversold as f64),
-            ("lost updates", Aggregate::Total, |it| it.lost_updates as f64),
-            ("TTL violations", Aggregate::Total, |it| it.ttl_violated as f64),
-            ("errors", Aggregate::Total, |it| it.undecided as f64),
+            (("sold", "sold"), Aggregate::Total, |it| it.sold as f64),
+            (("oversold", "oversold"), Aggregate::Total, |it| it.oversold as f64),
+            (("lost-updates", "lost updates"), Aggregate::Total, |it| it.lost_updates as f64),
+            (("ttl-violations", "TTL violations"), Aggregate::Total, |it| it.ttl_violated as f64),
+            (("errors", "errors"), Aggregate::Total, |it| it.undecided as f64),
         ],
     ),
 ];

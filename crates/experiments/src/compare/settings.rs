@@ -29,7 +29,7 @@ pub fn table(
         }
     }
     // A strategy that ignores the retry policy has no settings of its own to show.
-    let retry = table.columns.iter().position(|it| it == "retry")?;
+    let retry = table.column_ids.iter().position(|id| *id == "retry")?;
     let is_shown = |row: &[String]| row[retry].split(", ").any(|it| policies.contains(&it));
     if rows.iter().any(|(row, _)| is_shown(row)) {
         rows.retain(|(row, _)| is_shown(row));
@@ -37,13 +37,13 @@ pub fn table(
     let differs_by_rate = sweep.is_some_and(|it| it.axis == Axis::Rate)
         && rows.iter().any(|(_, rates)| rates.len() < recorded.len());
     let holds = sweep.and_then(|it| it.holds.as_ref());
-    let pool = pool_cells(config, cells);
+
     let row = |(mut row, rates): (Vec<String>, Vec<String>)| {
-        for (column, cell) in table.columns.iter().zip(&mut row) {
+        for (column, cell) in table.column_ids.iter().zip(&mut row) {
             match (column.as_str(), holds) {
                 ("buyer", _) if differs_by_rate => *cell = format!("at {}", rates.join(", ")),
                 ("work", Some(holds)) => cell.clone_from(&holds.name),
-                ("retry" | "base" | "cap" | "max retries", _) if policies.is_empty() => {
+                ("retry" | "base" | "cap" | "max-retries", _) if policies.is_empty() => {
                     *cell = UNKNOWN.to_owned();
                 }
                 ("retry", _) => {
@@ -53,10 +53,12 @@ pub fn table(
                 _ => {}
             }
         }
-        [&row[..], &pool].concat()
+        row
     };
     table.rows = rows.into_iter().map(row).collect();
-    table.columns.extend(["pool", "waiter limit"].map(str::to_owned));
+    let [pool_size, waiter_limit] = pool_cells(config, cells);
+    table.add_column(("pool-size", "pool"), &pool_size);
+    table.add_column(("waiter-limit", "waiter limit"), &waiter_limit);
     // Rows may differ only in their work or their retry policy.
     let keys = if table.rows.len() > 1 { retry + 1 } else { 1 };
     Some(table.with_keys(keys))

@@ -13,12 +13,9 @@ use super::{
 };
 use crate::choose_ttl::hold_times;
 use locklab_cli::each_once;
+use locklab_lab_report::chart;
 use locklab_locks::duration;
-use locklab_report::{
-    Part, Picture, Table, counted,
-    picture::{Curve, Curves},
-    summary::Summary,
-};
+use locklab_report::{Part, Picture, Table, counted, picture::Curves, summary::Summary};
 use locklab_shop::strategy::StrategyId;
 
 /// With fewer purchases, the p99 is the maximum.
@@ -34,12 +31,15 @@ pub fn of(
     let Sweep { axis, loads, holds } = sweep;
     let ranking = Ranking::new(*axis, all);
     let strategies = each_once(&Vec::from_iter(all.iter().map(|it| it.strategy))).len();
-    let mut part = Part::new(format!(
-        "Comparison of {}: {}{}",
-        counted(strategies as u64, "strategy", "strategies"),
-        Load::describe(loads),
-        report::fifo_note(&each_once(&Vec::from_iter(cells.iter().map(|it| it.policy)))),
-    ));
+    let mut part = Part::new(
+        "comparison",
+        format!(
+            "Comparison of {}: {}{}",
+            counted(strategies as u64, "strategy", "strategies"),
+            Load::describe(loads),
+            report::fifo_note(&each_once(&Vec::from_iter(cells.iter().map(|it| it.policy)))),
+        ),
+    );
     let heaviest = &loads[loads.len() - 1];
     let answer = if heaviest.rate.is_some() {
         part.tables.push(capacity::table(*axis, &ranking));
@@ -121,15 +121,15 @@ fn lower_bound_note(point: &Point) -> Option<String> {
 fn table(axis: Axis, all: &[Series]) -> Table {
     let points = || all.iter().flat_map(|series| series.points.iter().map(move |it| (series, it)));
     let columns = [
-        "strategy",
-        "retry",
-        axis.heading(),
-        "sold/s",
-        "failed",
-        "contention",
-        "p50 ms",
-        "p99 ms",
-        "note",
+        ("strategy", "strategy"),
+        ("retry", "retry"),
+        ("value", axis.heading()),
+        ("throughput", "sold/s"),
+        ("turned-away", "failed"),
+        ("contention", "contention"),
+        ("p50-ms", "p50 ms"),
+        ("p99-ms", "p99 ms"),
+        ("note", "note"),
     ];
     let row = |(series, point): (&Series, &Point)| {
         vec![
@@ -157,7 +157,7 @@ fn table(axis: Axis, all: &[Series]) -> Table {
     let title = format!(
         "Results at each value. Latency includes the work, and the clients that failed to buy{noted}{few}"
     );
-    Table::new(title, &columns, points().map(row).collect()).with_keys(3)
+    Table::new("sweep", title, &columns, points().map(row).collect()).with_keys(3)
 }
 
 /// `figure` gives the value of a point, and its range over the runs.
@@ -177,7 +177,7 @@ fn chart(
             let (value, Summary { min, max, .. }) = figure(point);
             [min, value, max].map(|it| (axis.value(&point.load), it))
         });
-        Curve { name, points: points.collect() }
+        chart::curve(&name, points.collect())
     };
     let lines = all.iter().map(curve).collect();
     Picture::Lines(Curves {

@@ -10,7 +10,7 @@ use super::{
     load::Load,
 };
 use crate::harness::race::worker_process::Purchases;
-use locklab_report::RunEntry;
+use locklab_lab_report::RunEntry;
 use locklab_shop::{measure::clock::millis, strategy::StrategyId};
 
 #[derive(Debug, Default, Serialize)]

@@ -18,10 +18,11 @@ use crate::{
         schedule::Schedule,
     },
 };
+use locklab_lab_report::RunEntry;
 use locklab_locks::{step::Step, wait::RetryOptions};
 use locklab_report::{
-    Part, Picture, RunEntry, counted,
-    timeline::{EXPIRY, Lane, Mark, Shade},
+    Claim, Part, Picture, counted,
+    timeline::{EXPIRY, Lane, Mark, Meaning, Shade},
 };
 use locklab_shop::{
     order::Order,
@@ -130,17 +131,22 @@ impl Killed {
         );
         let released_by = ReleasedBy::of(self.lock);
         let claim = match released_by {
-            ReleasedBy::NotHeld => "the killed process blocks no other buyer",
-            ReleasedBy::Connection => {
+            ReleasedBy::NotHeld => {
+                Claim::new("not-blocked", "the killed process blocks no other buyer")
+            }
+            ReleasedBy::Connection => Claim::new(
+                "released-on-disconnect",
                 "the lock is released as soon as the killed buyer's connection closes, before the \
-                 TTL expires"
-            }
-            ReleasedBy::Session => {
-                "the next buyer is served once the killed buyer's session expires"
-            }
-            ReleasedBy::Ttl => {
-                "the next buyer is served only after the killed buyer's lock expires"
-            }
+                 TTL expires",
+            ),
+            ReleasedBy::Session => Claim::new(
+                "released-on-session-expiry",
+                "the next buyer is served once the killed buyer's session expires",
+            ),
+            ReleasedBy::Ttl => Claim::new(
+                "released-on-expiry",
+                "the next buyer is served only after the killed buyer's lock expires",
+            ),
         };
         let crash = Crash {
             began_ns: self.began_ns,
@@ -168,10 +174,13 @@ impl Killed {
         let sold = final_state.tally.sold - successes as i64;
         if self.lock.definition().steps.contains(&Step::Enqueue) {
             // The ticket of the dead holder is still in the queue, and may be served.
-            let claim = "the killed buyer's order is processed at most once";
+            let claim = Claim::new(
+                "order-at-most-once",
+                "the killed buyer's order is processed at most once",
+            );
             part.check(claim, observed, is_ok && (0..=1).contains(&sold));
         } else {
-            let claim = "no unit is sold to the killed buyer";
+            let claim = Claim::new("no-sale-to-killed", "no unit is sold to the killed buyer");
             part.check(claim, observed, is_ok && sold == 0);
         }
     }
@@ -198,8 +207,7 @@ impl Killed {
             if ReleasedBy::of(self.lock) == ReleasedBy::NotHeld && self.final_state.verdict.ok {
                 timeline.lanes.retain(|lane| lane.name == NEXT_BUYER);
             }
-            let name = KILLED_BUYER.to_owned();
-            timeline.lanes.insert(0, Lane { name, spans: Vec::new(), marks: Vec::new() });
+            timeline.lanes.insert(0, Lane::new(KILLED_BUYER, Vec::new(), Vec::new()));
         }
         // The kill may come before all events: under `queue`, the holder died while it waited, and
         // was served later.
@@ -227,7 +235,7 @@ impl Killed {
             timeline.until_ns = spans.map(|span| span.until_ns).fold(acquired_ns, u64::max);
             timeline.letters.retain(|(letter, _)| *letter != EXPIRY);
         }
-        timeline.letters.push(('K', "killed"));
+        timeline.letters.push(('K', Meaning::KILLED));
         Some(Picture::Timeline(timeline))
     }
 }

@@ -15,8 +15,9 @@ use crate::{
     },
 };
 use locklab_cli::CrashArgs;
+use locklab_lab_report::{Run, RunEntry};
 use locklab_locks::wait::RetryOptions;
-use locklab_report::{Part, Picture, Run, RunEntry};
+use locklab_report::{Claim, Part, Picture};
 use locklab_shop::{
     order::Order,
     strategy::{Expected, StrategyId},
@@ -107,11 +108,18 @@ pub async fn run_ttl_edge(
     };
     let observed = format!("the first buyer {ends}. {expired}");
     if guarantee == Guarantee::Oversell && ReleasedBy::of(lock) == ReleasedBy::Ttl {
-        part.check("the first buyer keeps working after its lock expires", observed, late == all);
+        part.check(
+            Claim::new("works-past-ttl", "the first buyer keeps working after its lock expires"),
+            observed,
+            late == all,
+        );
     } else if lock.definition().expected == Expected::ExactAlways && work > ttl {
         let is_refused = holders().all(|entry| !entry.success || !entry.ttl_violated);
         part.check(
-            "a buyer whose lock has expired cannot complete its purchase",
+            Claim::new(
+                "stale-write-rejected",
+                "a buyer whose lock has expired cannot complete its purchase",
+            ),
             observed,
             is_refused,
         );

@@ -17,7 +17,7 @@ use crate::{Progress, ScenarioError, harness::two_buyers::TwoBuyerRun, poll, unt
 use locklab_cli::Config;
 use locklab_embedded::{Embedded, cluster, redis::ask, sentinel::SentinelGroup};
 use locklab_locks::step::Step;
-use locklab_report::Part;
+use locklab_report::{Claim, Part};
 use locklab_shop::{outcome::Outcome, strategy::StrategyId};
 
 /// How many keys of a slot are scanned for the lock. There are few.
@@ -30,11 +30,18 @@ pub async fn cluster(context: &Context<'_>, part: &mut Part) -> Result<(), Scena
         try_join!(run_buyers(context, false, 0), run_buyers(context, true, 0))?;
     let acked = run_buyers(context, false, 1).await?;
     observed.draw(part);
-    let claim = "the lock was not replicated, so two buyers hold it and oversell";
+    let claim =
+        Claim::new("oversell", "the lock was not replicated, so two buyers hold it and oversell");
     observed.check(part, claim, observed.is_oversold());
-    let claim = "with WAIT 1, an unreplicated lock is not granted, so there is no oversell";
+    let claim = Claim::new(
+        "not-granted",
+        "with WAIT 1, an unreplicated lock is not granted, so there is no oversell",
+    );
     acked.check(part, claim, acked.is_sold_once([Outcome::Unavailable, Outcome::Sold]));
-    let claim = "control: the lock was replicated, so the second buyer cannot acquire it";
+    let claim = Claim::control(
+        "control-blocked",
+        "the lock was replicated, so the second buyer cannot acquire it",
+    );
     control.check(part, claim, control.is_second_blocked());
     Ok(())
 }

@@ -14,7 +14,7 @@ use crate::{
 };
 use locklab_embedded::{Embedded, postgres::standby};
 use locklab_locks::step::Step;
-use locklab_report::{LockOutcome, Part};
+use locklab_report::{Claim, LockOutcome, Part};
 use locklab_shop::{outcome::Outcome, strategy::StrategyId};
 
 /// A PostgreSQL primary with a standby.
@@ -66,16 +66,25 @@ pub async fn sale(context: &Context<'_>, part: &mut Part) -> Result<(), Scenario
         try_join!(sell(context, false, true), sell(context, false, false))?;
     progress.set_message("Repeating the failover with synchronous replication");
     let waited = sell(context, true, true).await?;
-    let claim = "the sale was not replicated, so the same unit is confirmed to two buyers";
+    let claim = Claim::new(
+        "sale-lost",
+        "the sale was not replicated, so the same unit is confirmed to two buyers",
+    );
     let is_met = observed.is_sold_once([Outcome::Sold; 2]);
     observed.check(part, claim, is_met);
     if is_met {
         // The ledger has lost one of the two sales.
         part.record_outcome(StrategyId::PostgresRow.name(), Some(LockOutcome::Oversold));
     }
-    let claim = "with synchronous_standby_names, an unreplicated sale is never confirmed";
+    let claim = Claim::new(
+        "not-confirmed",
+        "with synchronous_standby_names, an unreplicated sale is never confirmed",
+    );
     waited.check(part, claim, waited.is_sold_once([Outcome::Unavailable, Outcome::Sold]));
-    let claim = "control: the sale was replicated, so the second buyer gets `sold_out`";
+    let claim = Claim::control(
+        "control-sold-out",
+        "the sale was replicated, so the second buyer gets `sold_out`",
+    );
     replicated.check(part, claim, replicated.is_sold_once([Outcome::Sold, Outcome::SoldOut]));
     Ok(())
 }
@@ -118,13 +127,20 @@ pub async fn locks(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
         try_join!(hold(context, advisory, Step::Work), hold(context, advisory, Step::Write))?;
     let row = hold(context, StrategyId::PostgresRow, Step::Work).await?;
     late.draw(part);
-    let claim = "before it writes, the holder detects that its advisory lock is lost";
+    let claim = Claim::new(
+        "loss-detected",
+        "before it writes, the holder detects that its advisory lock is lost",
+    );
     observed.check(part, claim, observed.is_sold_once([Outcome::Lost, Outcome::Sold]));
-    let claim =
-        "if the advisory lock is lost after the holder's last check, the product is oversold";
+    let claim = Claim::new(
+        "oversell",
+        "if the advisory lock is lost after the holder's last check, the product is oversold",
+    );
     late.check(part, claim, late.is_oversold());
-    let claim =
-        "control: with a row lock, the write is lost with its transaction, so there is no oversell";
+    let claim = Claim::control(
+        "control-row-lock",
+        "with a row lock, the write is lost with its transaction, so there is no oversell",
+    );
     let is_met = row.receipts[1].outcome == Outcome::Sold && row.final_state.is_exact(1);
     row.check(part, claim, is_met);
     Ok(())

@@ -7,7 +7,7 @@ use tokio::time;
 
 use crate::STEP_TIMEOUT;
 use locklab_embedded::Embedded;
-use locklab_report::timeline::{Lane, Mark, Shade, Span, Timeline};
+use locklab_report::timeline::{Lane, Mark, Meaning, Shade, Span, Timeline};
 use locklab_shop::measure::clock;
 
 /// The marker for a killed server.
@@ -21,8 +21,7 @@ pub struct PrimaryTimeline(Vec<Lane>);
 impl PrimaryTimeline {
     /// Creates a lane per name, with `first` as the current primary.
     pub fn new(names: &[&str], first: usize) -> Self {
-        let lane =
-            |name: &&str| Lane { name: (*name).to_owned(), spans: Vec::new(), marks: Vec::new() };
+        let lane = |name: &&str| Lane::new(*name, Vec::new(), Vec::new());
         let mut roles = Self(names.iter().map(lane).collect());
         roles.begin(first);
         roles
@@ -73,8 +72,10 @@ impl PrimaryTimeline {
             }
         }
         timeline.lanes.splice(0..0, self.0);
-        timeline.legend.push((Shade::Primary, "primary"));
-        timeline.letters.extend([(KILLED, "killed"), (CUT_OFF, "partitioned")]);
+        timeline
+            .legend
+            .push((Shade::Primary, Meaning::event("primary", "{who} now accepts writes")));
+        timeline.letters.extend([(KILLED, Meaning::KILLED), (CUT_OFF, Meaning::PARTITIONED)]);
         // The last primary's span is open-ended, and not every letter has a mark.
         timeline.cut(timeline.until_ns);
         timeline
@@ -92,19 +93,13 @@ mod tests {
         roles.begin(2);
         roles.end(0);
         let now = clock::now_ns();
-        let timeline = roles.draw(Timeline {
-            title: String::new(),
-            from_ns: now,
-            until_ns: now + 9,
-            legend: Vec::new(),
-            letters: Vec::new(),
-            lanes: Vec::new(),
-        });
+        let timeline =
+            roles.draw(Timeline { from_ns: now, until_ns: now + 9, ..Timeline::default() });
         let spans = |lane: usize| timeline.lanes[lane].spans.len();
         assert_eq!([spans(0), spans(1), spans(2)], [1, 0, 1]);
         let [first, .., last] = &timeline.lanes[..] else { panic!("{timeline}") };
         assert!(first.spans[0].until_ns >= last.spans[0].from_ns, "{timeline}");
         assert_eq!(last.spans[0].until_ns, timeline.until_ns);
-        assert_eq!(timeline.letters, [(CUT_OFF, "partitioned")]);
+        assert_eq!(timeline.letters, [(CUT_OFF, Meaning::PARTITIONED)]);
     }
 }

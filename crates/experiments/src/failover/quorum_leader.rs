@@ -18,7 +18,7 @@ use crate::{
 };
 use locklab_cli::{Config, FailureMode};
 use locklab_locks::step::Step;
-use locklab_report::Part;
+use locklab_report::{Claim, Part};
 use locklab_shop::strategy::StrategyId;
 
 /// The longest that the embedded ZooKeeper grants. The session must outlive the election.
@@ -30,7 +30,9 @@ pub async fn quorum(context: &Context<'_>, part: &mut Part) -> Result<(), Scenar
     let observed =
         join!(run_buyers(context, StrategyId::Etcd), run_buyers(context, StrategyId::Zookeeper));
     for (lock, observed) in [(StrategyId::Etcd, observed.0), (StrategyId::Zookeeper, observed.1)] {
-        let claim = format!("`{}` does not oversell", lock.name());
+        let name = lock.name();
+        let claim =
+            Claim::new(format!("no-oversell.{name}"), format!("`{name}` does not oversell"));
         match observed {
             Ok(mut observed) => {
                 observed.check(part, claim, observed.final_state.is_exact(1));

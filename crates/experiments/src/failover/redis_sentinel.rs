@@ -18,7 +18,7 @@ use crate::{
 };
 use locklab_cli::Config;
 use locklab_locks::{step::Step, token::OwnerToken};
-use locklab_report::{LockOutcome, Part};
+use locklab_report::{Claim, LockOutcome, Part};
 use locklab_shop::{
     measure::clock::millis,
     order::{Order, receipt::Receipt},
@@ -102,12 +102,13 @@ async fn compare(
         try_join!(run_buyers(context, case), run_buyers(context, control))?;
     observed.draw(part);
     part.waited(
+        "downtime",
         "downtime during failover",
         "the failover caused {} of downtime",
         vec![second, after],
     );
     if case.keeps_working {
-        part.measure("time to detect the lost lock", "ms", vec![first]);
+        part.measure("detection-time", "time to detect the lost lock", "ms", vec![first]);
     }
     Ok([observed, control])
 }
@@ -117,9 +118,13 @@ pub async fn lost(context: &Context<'_>, part: &mut Part) -> Result<(), Scenario
     let replicated = Case::of(StrategyId::Safe);
     let cases = [Case { cut: &[0, 1], ..replicated }, replicated];
     let [observed, control] = compare(context, part, cases, "Killing the Redis primary").await?;
-    let claim = "the lock was not replicated, so two buyers hold it and oversell";
+    let claim =
+        Claim::new("oversell", "the lock was not replicated, so two buyers hold it and oversell");
     observed.check(part, claim, observed.is_oversold());
-    let claim = "control: the lock was replicated, so the second buyer cannot acquire it";
+    let claim = Claim::control(
+        "control-blocked",
+        "the lock was replicated, so the second buyer cannot acquire it",
+    );
     control.check(part, claim, control.is_second_blocked());
     Ok(())
 }
@@ -130,9 +135,13 @@ pub async fn wait(context: &Context<'_>, part: &mut Part) -> Result<(), Scenario
     let cases = [Case { cut: &[0, 1], ..replicated }, replicated];
     let [observed, control] =
         compare(context, part, cases, "Killing the Redis primary, with WAIT 1").await?;
-    let claim = "an unreplicated lock is not granted, so there is no oversell";
+    let claim =
+        Claim::new("not-granted", "an unreplicated lock is not granted, so there is no oversell");
     observed.check(part, claim, observed.is_sold_once([Outcome::Unavailable, Outcome::Sold]));
-    let claim = "control: a replicated lock is granted, and survives the failover";
+    let claim = Claim::control(
+        "control-blocked",
+        "a replicated lock is granted, and survives the failover",
+    );
     control.check(part, claim, control.is_second_blocked());
     Ok(())
 }
@@ -143,11 +152,16 @@ pub async fn wait_lost(context: &Context<'_>, part: &mut Part) -> Result<(), Sce
     let cases = [Case { lost: &[0], ..confirmed }, Case { lost: &[1], ..confirmed }];
     let [observed, control] =
         compare(context, part, cases, "Killing the Redis primary and one replica").await?;
-    let claim = "the replica that acknowledged the lock also fails, so two buyers hold the lock \
-        and oversell";
+    let claim = Claim::new(
+        "oversell",
+        "the replica that acknowledged the lock also fails, so two buyers hold the lock and \
+         oversell",
+    );
     observed.check(part, claim, observed.is_oversold());
-    let claim =
-        "control: the other replica fails instead, so the second buyer cannot acquire the lock";
+    let claim = Claim::control(
+        "control-blocked",
+        "the other replica fails instead, so the second buyer cannot acquire the lock",
+    );
     control.check(part, claim, control.is_second_blocked());
     Ok(())
 }
@@ -159,9 +173,15 @@ pub async fn watchdog(context: &Context<'_>, part: &mut Part) -> Result<(), Scen
     let cases = [Case { keeps_working: true, ..unreplicated }, unreplicated];
     let [observed, control] =
         compare(context, part, cases, "Killing the Redis primary of a `watchdog` lock").await?;
-    let claim = "the holder detects the lost lock at its next renewal, and does not write";
+    let claim = Claim::new(
+        "loss-detected",
+        "the holder detects the lost lock at its next renewal, and does not write",
+    );
     observed.check(part, claim, observed.is_sold_once([Outcome::Lost, Outcome::Sold]));
-    let claim = "control: if the work finishes before the next renewal, the product is oversold";
+    let claim = Claim::control(
+        "control-oversell",
+        "if the work finishes before the next renewal, the product is oversold",
+    );
     control.check(part, claim, control.is_oversold());
     Ok(())
 }
@@ -173,10 +193,16 @@ pub async fn fenced(context: &Context<'_>, part: &mut Part) -> Result<(), Scenar
     let [observed, control] =
         compare(context, part, cases, "Killing the Redis primary of a `fenced` lock").await?;
     let [one, other] = observed.receipts.each_ref().map(|it| it.line().fencing_token);
-    let claim = "the failover loses one lock acquisition, so two buyers get the same fencing token \
-        and oversell";
+    let claim = Claim::new(
+        "oversell",
+        "the failover loses one lock acquisition, so two buyers get the same fencing token and \
+         oversell",
+    );
     observed.check(part, claim, observed.is_oversold() && one.is_some() && one == other);
-    let claim = "control: the lock was replicated, so the second buyer cannot acquire the lock";
+    let claim = Claim::control(
+        "control-blocked",
+        "the lock was replicated, so the second buyer cannot acquire the lock",
+    );
     control.check(part, claim, control.is_second_blocked());
     token_rollback(context, part).await
 }
@@ -207,9 +233,12 @@ async fn token_rollback(context: &Context<'_>, part: &mut Part) -> Result<(), Sc
     let is_met = ended(&before, [Outcome::Sold; LOST_GRANTS])
         && ended(&after, [Outcome::Fenced, Outcome::Fenced, Outcome::Sold])
         && final_state.is_exact(units);
-    let claim = format!(
-        "the failover rolls the token counter back by {LOST_GRANTS}. The data store rejects valid \
-         lock holders until the counter catches up"
+    let claim = Claim::new(
+        "token-rollback",
+        format!(
+            "the failover rolls the token counter back by {LOST_GRANTS}. The data store rejects \
+             valid lock holders until the counter catches up"
+        ),
     );
     let descriptions: Vec<String> = after.iter().map(format_receipt).collect();
     part.check(
@@ -229,8 +258,11 @@ async fn token_rollback(context: &Context<'_>, part: &mut Part) -> Result<(), Sc
 pub async fn sale(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let _progress = Progress::spinner("Killing the Redis primary after a sale");
     let (observed, replicated) = try_join!(sell(context, &[0, 1]), sell(context, &[]))?;
-    let claim = "the sale was not replicated, so the same unit is confirmed to two buyers. The \
-        audit only warns that sales may be missing";
+    let claim = Claim::new(
+        "sale-lost",
+        "the sale was not replicated, so the same unit is confirmed to two buyers. The audit only \
+         warns that sales may be missing",
+    );
     let is_met =
         observed.is_sold_once([Outcome::Sold; 2]) && !observed.final_state.verdict.gaps.is_empty();
     observed.check(part, claim, is_met);
@@ -238,7 +270,10 @@ pub async fn sale(context: &Context<'_>, part: &mut Part) -> Result<(), Scenario
         // The ledger has lost one of the two sales.
         part.record_outcome(StrategyId::Atomic.name(), Some(LockOutcome::Oversold));
     }
-    let claim = "control: the sale was replicated, so the second buyer gets `sold_out`";
+    let claim = Claim::control(
+        "control-sold-out",
+        "the sale was replicated, so the second buyer gets `sold_out`",
+    );
     replicated.check(part, claim, replicated.is_sold_once([Outcome::Sold, Outcome::SoldOut]));
     Ok(())
 }

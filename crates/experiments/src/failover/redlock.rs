@@ -21,7 +21,7 @@ use crate::{
 use locklab_cli::Config;
 use locklab_embedded::redis::{self as server, RedisSpec, ask};
 use locklab_locks::step::Step;
-use locklab_report::Part;
+use locklab_report::{Claim, Part};
 use locklab_shop::strategy::StrategyId;
 
 /// The node that fails over.
@@ -33,11 +33,17 @@ pub async fn redlock(context: &Context<'_>, part: &mut Part) -> Result<(), Scena
     let (mut observed, guarded) =
         try_join!(run_buyers(context, Duration::ZERO), run_buyers(context, TTL))?;
     observed.draw(part);
-    let claim = "the promoted replica does not have the lock, and grants it again. Two buyers then \
-        hold the lock and oversell";
+    let claim = Claim::new(
+        "oversell",
+        "the promoted replica does not have the lock, and grants it again. Two buyers then hold \
+         the lock and oversell",
+    );
     observed.check(part, claim, observed.is_oversold());
-    let claim = "with a restart delay, the replica grants no locks yet, so the second buyer cannot \
-        acquire the lock";
+    let claim = Claim::new(
+        "restart-delay",
+        "with a restart delay, the replica grants no locks yet, so the second buyer cannot acquire \
+         the lock",
+    );
     guarded.check(part, claim, guarded.is_second_blocked());
     Ok(())
 }

@@ -11,7 +11,7 @@ use crate::{
     harness::{faults::proxy::LinkMode, two_buyers::TwoBuyerRun},
 };
 use locklab_locks::step::Step;
-use locklab_report::Part;
+use locklab_report::{Claim, Part};
 use locklab_shop::{measure::clock::millis, outcome::Outcome, strategy::StrategyId};
 
 /// The default of `min-replicas-max-lag`, in seconds.
@@ -46,17 +46,29 @@ pub async fn split(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
     let (mut unguarded, late) = try_join!(cut(context, Guard::None), cut(context, Guard::TooLate))?;
     let guarded = cut(context, Guard::InTime).await?;
     unguarded.two_buyer_run.draw(part);
-    part.measure("split-brain duration", "ms", vec![millis(unguarded.dual_primary_time)]);
-    let claim = "each primary grants the lock, so two buyers hold it and oversell";
+    part.measure(
+        "split-brain-time",
+        "split-brain duration",
+        "ms",
+        vec![millis(unguarded.dual_primary_time)],
+    );
+    let claim =
+        Claim::new("oversell", "each primary grants the lock, so two buyers hold it and oversell");
     unguarded.two_buyer_run.check(part, claim, unguarded.two_buyer_run.is_oversold());
     let name = "time until the isolated primary rejects writes (min-replicas-max-lag 1)";
-    part.measure(name, "ms", vec![millis(guarded.refused)]);
-    let claim = "with min-replicas-to-write 1, there is no oversell if the old primary starts \
-        rejecting writes before a replica is promoted";
+    part.measure("rejection-time", name, "ms", vec![millis(guarded.refused)]);
+    let claim = Claim::new(
+        "min-replicas-in-time",
+        "with min-replicas-to-write 1, there is no oversell if the old primary starts rejecting \
+         writes before a replica is promoted",
+    );
     let is_met = guarded.two_buyer_run.is_sold_once([Outcome::Unavailable, Outcome::Sold]);
     guarded.two_buyer_run.check(part, claim, is_met);
-    let claim = "with min-replicas-to-write 1, the old primary can still grant a lock before it \
-        starts rejecting writes. That lock causes an oversell";
+    let claim = Claim::new(
+        "min-replicas-too-late",
+        "with min-replicas-to-write 1, the old primary can still grant a lock before it starts \
+         rejecting writes. That lock causes an oversell",
+    );
     late.two_buyer_run.check(part, claim, late.two_buyer_run.is_oversold());
     Ok(())
 }

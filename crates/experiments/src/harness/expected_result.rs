@@ -2,8 +2,9 @@
 
 use super::race::{RACES_MAX, Race};
 use crate::{FinalState, ScenarioError};
+use locklab_lab_report::{Run, RunEntry};
 use locklab_locks::wait::RetryPolicy;
-use locklab_report::{Check, CheckResult, LockOutcome, Part, Run, RunEntry, counted};
+use locklab_report::{Check, CheckResult, Claim, LockOutcome, Part, counted};
 use locklab_shop::{
     mistake::Mistake, registry::Definition, stock::ledger::Tally, strategy::Expected,
 };
@@ -67,12 +68,15 @@ impl Guarantee {
         }
     }
 
-    pub fn claim(self) -> &'static str {
+    pub fn claim(self) -> Claim {
         match self {
             Self::Exact | Self::ExactWithinTtl => {
-                "nothing is oversold, and every sale is accounted for"
+                Claim::new("no-oversell", "nothing is oversold, and every sale is accounted for")
             }
-            Self::Oversell => "the product is oversold, and the audit detects the oversell",
+            Self::Oversell => Claim::new(
+                "oversell-detected",
+                "the product is oversold, and the audit detects the oversell",
+            ),
         }
     }
 }
@@ -115,7 +119,7 @@ pub fn require_test(part: &mut Part, race: &Race, is_contended: bool) {
         _ => "No purchase found the lock held, so the lock was not tested",
     };
     let is_pass = |check: &&mut Check| {
-        check.claim == Guarantee::Exact.claim() && check.result == CheckResult::Passed
+        check.claim.id == Guarantee::Exact.claim().id && check.result == CheckResult::Passed
     };
     for check in part.checks.iter_mut().filter(is_pass) {
         check.result = CheckResult::Inconclusive;
@@ -265,7 +269,7 @@ pub fn record_undecided(part: &mut Part, count: usize, first: Option<&str>) {
             "{count} of the purchases ended in an error. The first error was: {}",
             first.unwrap_or_default()
         );
-        part.unknown("every purchase completes", observed);
+        part.unknown(Claim::new("purchases-complete", "every purchase completes"), observed);
     }
 }
 
@@ -310,7 +314,7 @@ mod tests {
             ("atomic", 1, 0, CheckResult::Passed),
         ] {
             let race = Race { lock: name.parse().unwrap(), processes, ..race() };
-            let mut part = Part::new(name);
+            let mut part = Part::new("test", name);
             part.check(Guarantee::Exact.claim(), "nothing was oversold", true);
             let purchases = Purchases { contended, ..Purchases::default() };
             require_test(&mut part, &race, race.is_contended(&purchases));
@@ -373,7 +377,7 @@ mod tests {
     }
 
     fn result(guarantee: Guarantee, race: &Race, runs: &[Run]) -> CheckResult {
-        let mut part = Part::new("a race");
+        let mut part = Part::new("test", "a race");
         judge(&mut part, guarantee, race, runs);
         part.checks.iter().map(|check| check.result).max().unwrap()
     }
@@ -457,7 +461,7 @@ mod tests {
     #[test]
     fn race_without_a_sale_does_not_advise_more_work() {
         let unlocked = Race { lock: StrategyId::None, ..race() };
-        let mut part = Part::new("a race");
+        let mut part = Part::new("test", "a race");
         judge(&mut part, Guarantee::Oversell, &unlocked, &[run(0, true)]);
         assert_eq!(part.checks[0].result, CheckResult::Inconclusive);
         assert!(part.checks[0].seen.ends_with(NO_SALE));

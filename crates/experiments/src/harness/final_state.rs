@@ -6,7 +6,8 @@ use serde_json::{Value, json};
 use super::{missing_product, poll};
 use crate::ScenarioError;
 use locklab_lab::Lab;
-use locklab_report::{LockOutcome, Part, Run, RunEntry, Timeline, numbers, timeline::from_history};
+use locklab_lab_report::{Run, RunEntry, lock_outcome, numbers, timeline::from_history};
+use locklab_report::{LockOutcome, Part, Timeline};
 use locklab_shop::{
     audit::{Audit, AuditResult},
     history::{
@@ -95,7 +96,7 @@ impl FinalState {
     pub fn outcome(&self) -> Option<LockOutcome> {
         let refused = EventKind::Fail { outcome: Outcome::Fenced };
         let mut events = self.history.iter().flat_map(|record| &record.events);
-        LockOutcome::of(&self.tally, self.verdict.ok, events.any(|event| event.kind == refused))
+        lock_outcome(&self.tally, self.verdict.ok, events.any(|event| event.kind == refused))
     }
 
     /// Adds the lock's outcome and the recorded evidence to a part.
@@ -116,7 +117,7 @@ impl FinalState {
     /// A timeline with a lane for each order that had a lease; `None` if there was none. `name`
     /// labels an order. Orders without a name are numbered.
     pub fn timeline(&self, name: impl Fn(&str) -> Option<String>) -> Option<Timeline> {
-        from_history::timeline(&self.tally, &self.history, name)
+        from_history(&self.tally, &self.history, name)
     }
 
     /// For each lease, how long its holder relied on it, in ms.

@@ -10,12 +10,12 @@ use super::race::{
     worker_process::{self, WorkerCommand},
 };
 use crate::{Harness, ScenarioError, harness::settings};
+use locklab_lab_report::RunEntry;
 use locklab_locks::{
     fault::{Action, Fault, PAUSE_MAX},
     step::Step,
     wait::{RetryOptions, RetryPolicy},
 };
-use locklab_report::RunEntry;
 use locklab_shop::{measure::clock, strategy::StrategyId};
 
 /// The process of a paused lock holder.

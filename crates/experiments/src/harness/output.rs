@@ -19,7 +19,8 @@ use crate::{
     error::{EXIT_NOT_AS_EXPECTED, EXIT_NOT_MEASURED},
 };
 use locklab_cli::{Config, OutputArgs, wants_ascii};
-use locklab_report::{CheckResult, Part, Report, Run, html, text::Text};
+use locklab_lab_report::{LabReport, Run};
+use locklab_report::{CheckResult, Claim, Part, Report, html};
 
 /// The margin of a run as a whole: about the shortest of the leases and timeouts in its setup.
 const SETUP_MARGIN: Duration = Duration::from_secs(1);
@@ -55,19 +56,37 @@ impl Document for Report {
     }
 
     fn mark_stopped(&mut self) {
-        let answer = self.answer.take().unwrap_or_default();
-        let notice = format!("Stopped early, so the results are partial. {answer}");
-        self.answer = Some(notice.trim_end().to_owned());
+        self.answer = Some(stopped_early(self.answer.as_deref().unwrap_or_default()));
     }
+}
+
+impl Document for LabReport {
+    fn report(&self) -> &Report {
+        &self.report
+    }
+
+    fn page(&self) -> String {
+        locklab_lab_report::html::page(self)
+    }
+
+    fn mark_stopped(&mut self) {
+        self.is_partial = true;
+        self.report.mark_stopped();
+    }
+}
+
+/// The answer of a scenario that the user has interrupted.
+pub fn stopped_early(answer: &str) -> String {
+    format!("Stopped early, so the results are partial. {answer}").trim_end().to_owned()
 }
 
 /// Runs a scenario, shows its report, and returns the exit code.
 pub async fn print_report(
     config: &Config,
     output: &OutputArgs,
-    scenario: impl Future<Output = Result<Report, ScenarioError>>,
+    scenario: impl Future<Output = Result<LabReport, ScenarioError>>,
 ) -> Result<u8, ScenarioError> {
-    let render = |report: Report, width: usize| text(&report, output.quiet, width);
+    let render = |report: LabReport, width| report.text(output.quiet, width);
     print_report_with(config, output, scenario, render).await
 }
 
@@ -114,11 +133,6 @@ async fn run_and_print<D: Document>(
         heading = format!("Added latency per round trip: {}\n\n", config.latency.describe());
     }
     Ok(emit(report.result(), report, output, |report, width| heading + &render(report, width)))
-}
-
-/// The standard text of a report.
-pub fn text(report: &Report, quiet: bool, width: usize) -> String {
-    format!("{:width$}", Text { report, quiet })
 }
 
 /// Checks that a file can be written, before the scenario runs. Creates a missing folder.
@@ -249,23 +263,23 @@ pub fn check_output(path: &Path) -> Result<(), ScenarioError> {
 /// Writes each run to a file. `path` maps a run and a prefix to its file; the
 /// prefix is empty if each strategy has one run. A write error is only noted in the report, so that
 /// the report is not lost too.
-pub fn write_runs(report: &mut Report, path: impl Fn(&Run, String) -> PathBuf) {
-    let are_several = report.runs.0.iter().any(|run| run.run > 1);
+pub fn write_runs(results: &mut LabReport, path: impl Fn(&Run, String) -> PathBuf) {
+    let are_several = results.runs.iter().any(|run| run.run > 1);
     let write = |run: &Run| {
         let run_prefix = if are_several { format!("run{}_", run.run) } else { String::new() };
         let path = path(run, run_prefix);
-        let json = serde_json::to_vec_pretty(&report.export(run)).map_err(io::Error::from);
+        let json = serde_json::to_vec_pretty(&results.export(run)).map_err(io::Error::from);
         let written = json.and_then(|json| fs::write(&path, json));
         written.map_err(|error| format!("{}: {error}", path.display()))
     };
-    let failure: Vec<String> = report.runs.0.iter().filter_map(|run| write(run).err()).collect();
+    let failure: Vec<String> = results.runs.iter().filter_map(|run| write(run).err()).collect();
     if let Some(first) = failure.first() {
-        let mut part = Part::new("Output files (--output)");
+        let mut part = Part::new("output", "Output files (--output)");
         let reason = format!(
             "{} of the files could not be written. The first error was: {first}",
             failure.len()
         );
-        part.unknown("every run is written to its file", reason);
-        report.parts.push(part);
+        part.unknown(Claim::new("files-written", "every run is written to its file"), reason);
+        results.report.parts.push(part);
     }
 }

@@ -1,15 +1,17 @@
 //! Runs the selected parts of a scenario in sequence.
 
+use clap::ValueEnum;
+
 use super::settings::Settings;
 use crate::ScenarioError;
 use locklab_cli::{Config, EXIT_USAGE};
-use locklab_report::Part;
+use locklab_report::{Claim, Part};
 
 /// Runs each part the requested number of times, or until a signal. An error ends only its own run.
 ///
 /// # Errors
 /// The flags conflict, or no part could run.
-pub async fn run_parts<N: Copy>(
+pub async fn run_parts<N: ValueEnum + Copy>(
     config: &Config,
     (names, runs): (&[N], u32),
     title: fn(N) -> &'static str,
@@ -18,7 +20,7 @@ pub async fn run_parts<N: Copy>(
     let mut parts = Vec::new();
     let mut errors = Vec::new();
     for &name in names {
-        let mut part = Part::new(title(name));
+        let mut part = Part::new(locklab_cli::name(&name), title(name));
         let settings = Settings::default();
         for run in 1..=runs {
             let first = part.checks.len();
@@ -27,7 +29,7 @@ pub async fn run_parts<N: Copy>(
             {
                 Some(Err(error)) if error.exit() == EXIT_USAGE => return Err(error),
                 Some(Err(error)) => {
-                    part.unknown("the scenario runs to completion", &error);
+                    part.unknown(Claim::completed(), &error);
                     errors.push(error);
                 }
                 Some(Ok(())) | None => {}

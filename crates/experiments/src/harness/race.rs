@@ -18,11 +18,12 @@ use self::{
 };
 use super::settings;
 use crate::{FinalState, Harness, ScenarioError};
+use locklab_lab_report::RunEntry;
 use locklab_locks::{
     fault::Fault,
     wait::{RetryOptions, RetryPolicy},
 };
-use locklab_report::{RunEntry, counted};
+use locklab_report::counted;
 use locklab_shop::{
     mistake::Mistake, order::Order, outcome::Outcome, product::Product, strategy::StrategyId,
 };

@@ -3,7 +3,7 @@
 use tokio::time::Duration;
 
 use super::AGAIN;
-use locklab_report::Part;
+use locklab_report::{Claim, Part};
 use locklab_shop::outcome::Outcome;
 
 /// Ordinary latency can use up a margin this short, without any stall.
@@ -36,7 +36,7 @@ impl Schedule {
     }
 
     /// Adds a check that a delay can leave unmet. Never use it for a safety property.
-    pub fn check(self, part: &mut Part, claim: impl Into<String>, observed: String, is_met: bool) {
+    pub fn check(self, part: &mut Part, claim: Claim, observed: String, is_met: bool) {
         match self.excuse() {
             Some(excuse) if !is_met => part.unknown(claim, format!("{observed}. {excuse}")),
             _ => part.check(claim, observed, is_met),
@@ -55,7 +55,7 @@ pub struct Purchases {
 
 impl Purchases {
     /// Adds a check. No stall excuses a failed audit or a double sale.
-    pub fn check(self, part: &mut Part, claim: impl Into<String>, observed: String, is_met: bool) {
+    pub fn check(self, part: &mut Part, claim: Claim, observed: String, is_met: bool) {
         // After a failover, the audit can pass although both buyers were sold the unit.
         if self.audit_passed && self.outcomes != [Outcome::Sold; 2] {
             self.schedule.check(part, claim, observed, is_met);
@@ -80,8 +80,8 @@ mod tests {
     }
 
     fn result(purchases: Purchases, is_met: bool) -> CheckResult {
-        let mut part = Part::new("an experiment");
-        purchases.check(&mut part, "a claim", String::new(), is_met);
+        let mut part = Part::new("test", "an experiment");
+        purchases.check(&mut part, Claim::new("test", "a claim"), String::new(), is_met);
         part.checks[0].result
     }
 

@@ -11,10 +11,19 @@ use locklab_locks::{
     duration,
     wait::{RetryOptions, RetryPolicy},
 };
-use locklab_report::{Part, Table};
+use locklab_report::{Column, Part, Table};
 use locklab_shop::order::Order;
 
-const COLUMNS: [&str; 8] = ["buyer", "work", "TTL", "retry", "base", "cap", "wait", "max retries"];
+const COLUMNS: [Column; 8] = [
+    ("buyer", "buyer"),
+    ("work", "work"),
+    ("ttl", "TTL"),
+    ("retry", "retry"),
+    ("base", "base"),
+    ("cap", "cap"),
+    ("wait", "wait"),
+    ("max-retries", "max retries"),
+];
 
 tokio::task_local! {
     static CURRENT: Settings;
@@ -95,7 +104,7 @@ impl Settings {
         let rows = self.0.lock();
         let all = BTreeSet::from_iter(rows.iter().flat_map(|row| row.buyers.iter().copied()));
         let cells = rows.iter().map(|row| row.cells(&all)).collect();
-        (!rows.is_empty()).then(|| Table::new("Settings", &COLUMNS, cells))
+        (!rows.is_empty()).then(|| Table::new("settings", "Settings", &COLUMNS, cells))
     }
 }
 

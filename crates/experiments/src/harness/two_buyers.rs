@@ -19,7 +19,7 @@ use locklab_locks::{
     fault::{Action, Fault, FaultMetrics, Faults},
     step::Step,
 };
-use locklab_report::{Part, Picture, Timeline};
+use locklab_report::{Claim, Part, Picture, Timeline};
 use locklab_shop::{
     order::{Order, receipt::Receipt},
     outcome::Outcome,
@@ -111,7 +111,7 @@ impl TwoBuyerRun {
     }
 
     /// Adds a check of the result, the lock's outcome and the recorded evidence.
-    pub fn check(&self, part: &mut Part, claim: impl Into<String>, is_met: bool) {
+    pub fn check(&self, part: &mut Part, claim: Claim, is_met: bool) {
         let [first, second] = &self.descriptions;
         let numbers = self.final_state.numbers();
         let outcomes = self.receipts.each_ref().map(|receipt| receipt.outcome);

@@ -52,7 +52,7 @@ mod tests {
             (false, LockOutcome::NoOversell, true),
             (false, LockOutcome::Oversold, false),
         ] {
-            let mut part = Part::new("safe");
+            let mut part = Part::new("test", "safe");
             part.record_outcome("safe", Some(outcome));
             let mut report = Report { parts: vec![part], ..Report::new("crash") };
             let tested = Tested::default();

@@ -11,15 +11,12 @@ use super::progress::ProgressHandle;
 use crate::{RunContext, ScenarioError, crash, deadlock, oversell, pause, pitfalls};
 use locklab_cli::{Config, Scenario};
 use locklab_lab::Lab;
-use locklab_report::Report;
+use locklab_lab_report::LabReport;
 
 /// How long a race may take before it is stopped.
 const RACE_TIMEOUT: Duration = Duration::from_secs(60);
 /// How long a stopped race may take to write its report.
 const REPORT_TIMEOUT: Duration = Duration::from_secs(2);
-
-/// How the answer of a race begins if its results are partial.
-pub const RACE_STOPPED: &str = "The race was stopped";
 
 /// Runs a command line's scenario in an open lab. If it takes too long, it is stopped, and the
 /// report shows what was found until then.
@@ -35,7 +32,7 @@ pub fn run_on_lab<'a>(
     command: &'a [String],
     watched: &'a ProgressHandle,
     shutdown: &'a CancellationToken,
-) -> LocalBoxFuture<'a, Result<Report, ScenarioError>> {
+) -> LocalBoxFuture<'a, Result<LabReport, ScenarioError>> {
     Box::pin(async move {
         let scenario = Scenario::parse(&[command, &["--quiet".to_owned()]].concat())?;
         let reason = || match shutdown.is_cancelled() {
@@ -53,22 +50,28 @@ pub fn run_on_lab<'a>(
             stop.cancel();
             time::sleep(REPORT_TIMEOUT).await;
         };
-        let mut report = tokio::select! {
-            report = &mut run => report?,
+        let mut results = tokio::select! {
+            results = &mut run => results?,
             () = timed_out => {
                 let reason = format!("the race was stopped because {}", reason());
                 return Err(ScenarioError::NotMeasured(reason));
             }
         };
         if stop.is_cancelled() {
-            report.answer =
-                Some(format!("{RACE_STOPPED} because {}. The results are partial.", reason()));
+            results.is_partial = true;
+            results.report.answer = Some(format!(
+                "The race was stopped because {}. The results are partial.",
+                reason()
+            ));
         }
-        Ok(report)
+        Ok(results)
     })
 }
 
-async fn run_scenario(context: &RunContext, scenario: &Scenario) -> Result<Report, ScenarioError> {
+async fn run_scenario(
+    context: &RunContext,
+    scenario: &Scenario,
+) -> Result<LabReport, ScenarioError> {
     match scenario {
         Scenario::Pitfalls(args) => pitfalls::run(context, args).await,
         Scenario::Oversell(args) => oversell::run(context, args).await,

@@ -6,8 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::candidate_processes::{ElectionLog, Handover, LeaderFault, StaleWrite};
 use crate::{FinalState, harness::schedule::Schedule};
 use locklab_report::{
-    Part, Picture, counted,
-    timeline::{Lane, Shade, Span, Timeline},
+    Claim, Part, Picture, counted,
+    timeline::{Lane, Meaning, Shade, Span, Timeline},
 };
 use locklab_shop::{
     history::trace::{Trace, Traces},
@@ -18,7 +18,7 @@ use locklab_shop::{
 /// result is `certain` without them.
 fn check(
     part: &mut Part,
-    claim: &str,
+    claim: Claim,
     observed: String,
     (is_met, certain): (bool, bool),
     dropped: u64,
@@ -46,13 +46,17 @@ pub fn judge(
     let count = |late| stops.iter().filter(|it| **it == late).count();
     let grants = verdict.overlaps.grants;
     let stale_holders = verdict.overlaps.beliefs;
-    let claim = "the backend never grants leadership to two processes at once";
+    let claim =
+        Claim::new("one-leader", "the backend never grants leadership to two processes at once");
     let periods = counted(grants, "period", "periods");
     let observed = format!("the audit found {periods} in which two leaders had a valid lease");
     check(part, claim, observed, (grants == 0, grants > 0), *dropped);
     let all = stops.len();
     let missed = count(StaleWrite::Missed);
-    let claim = "a paused leader still acts as the leader after a new leader is elected";
+    let claim = Claim::new(
+        "stale-leader",
+        "a paused leader still acts as the leader after a new leader is elected",
+    );
     let pauses = counted(all as u64, "time", "times");
     let periods = counted(stale_holders, "period", "periods");
     let observed = format!(
@@ -69,13 +73,18 @@ pub fn judge(
         let reason = format!(
             "after {missed} of {all} pauses, no stale write was reported as accepted or fenced"
         );
-        schedule.check(part, "each leader is paused in the middle of a task", reason, false);
+        schedule.check(
+            part,
+            Claim::new("paused-mid-task", "each leader is paused in the middle of a task"),
+            reason,
+            false,
+        );
     } else if strategy.definition().has_fencing_token() {
         let fenced = count(StaleWrite::Fenced);
         let observed = format!(
             "the data store rejected {fenced} of {all} stale writes, with the outcome `fenced`"
         );
-        let claim = "a stale leader's write is rejected";
+        let claim = Claim::new("stale-write-rejected", "a stale leader's write is rejected");
         if verdict.ok {
             // A late signal may pause the leader after its write, which was then not stale.
             schedule.check(part, claim, observed, fenced == all);
@@ -83,8 +92,10 @@ pub fn judge(
             part.check(claim, observed, fenced == all);
         }
         let (epochs, are_in_order) = epochs(&traces);
-        let claim =
-            "each new leader gets its own fencing token, which is higher than all earlier tokens";
+        let claim = Claim::new(
+            "tokens-increase",
+            "each new leader gets its own fencing token, which is higher than all earlier tokens",
+        );
         let observed = format!(
             "the leaders used {}",
             counted(epochs as u64, "fencing token", "fencing tokens")
@@ -99,30 +110,40 @@ pub fn judge(
             "the leaders committed {tasks}, with {duplicate_count}. The data store accepted {late} with a \
              stale fencing token"
         );
-        let claim = "no task is committed twice";
+        let claim = Claim::new("no-duplicates", "no task is committed twice");
         check(part, claim, observed, (verdict.ok, !verdict.ok), *dropped);
     } else {
         let accepted = count(StaleWrite::Accepted);
         let observed = format!("the data store accepted {accepted} of {all} stale writes");
-        schedule.check(part, "a stale leader's write is accepted", observed, accepted == all);
+        schedule.check(
+            part,
+            Claim::new("stale-write-accepted", "a stale leader's write is accepted"),
+            observed,
+            accepted == all,
+        );
         let duplicate_count = verdict.overlaps.effects;
         let tasks = counted(tally.sold.max(0) as u64, "task", "tasks");
         let duplicates = counted(duplicate_count, "duplicate", "duplicates");
         let observed = format!("the leaders committed {tasks}, with {duplicates}");
-        let claim = "without fencing tokens, some tasks are committed twice";
+        let claim =
+            Claim::new("duplicates", "without fencing tokens, some tasks are committed twice");
         if *dropped == 0 {
             schedule.check(part, claim, observed, duplicate_count > 0);
         } else {
             check(part, claim, observed, (duplicate_count > 0, duplicate_count > 0), *dropped);
         }
     }
-    for (fault, name) in [
-        (LeaderFault::Kill, "time without a leader after a crash"),
-        (LeaderFault::Stop, "time without a leader after a pause"),
-        (LeaderFault::Resign, "time without a leader after a resignation"),
+    for (fault, id, name) in [
+        (LeaderFault::Kill, "leaderless-time.crash", "time without a leader after a crash"),
+        (LeaderFault::Stop, "leaderless-time.pause", "time without a leader after a pause"),
+        (
+            LeaderFault::Resign,
+            "leaderless-time.resignation",
+            "time without a leader after a resignation",
+        ),
     ] {
         let gaps = handovers.iter().filter(|it| it.fault == fault);
-        part.measure(name, "ms", gaps.map(|it| it.gap.as_secs_f64() * 1e3).collect());
+        part.measure(id, name, "ms", gaps.map(|it| it.gap.as_secs_f64() * 1e3).collect());
     }
     part.pictures.push(Picture::Timeline(timeline(log, &traces)));
     for line in verdict.evidence.iter().chain(&verdict.gaps) {
@@ -166,19 +187,24 @@ fn timeline(log: &ElectionLog, traces: &Traces<'_>) -> Timeline {
             let granted = span(lease.stood_until().min(believed.until_ns), Shade::Granted);
             [granted, believed]
         });
-        Lane {
-            name: format!("pid {pid}"),
-            spans: spans.chain(last).collect(),
-            marks: marks.clone(),
-        }
+        Lane::new(format!("pid {pid}"), spans.chain(last).collect(), marks.clone())
     });
     Timeline {
         title: "Leadership timeline".to_owned(),
         from_ns: log.from_ns,
         until_ns: log.until_ns,
-        legend: vec![(Shade::Granted, "leader"), (Shade::Believed, "stale leader")],
-        letters: vec![('K', "killed"), ('S', "paused"), ('C', "resumed"), ('R', "resigned")],
+        legend: vec![
+            (Shade::Granted, Meaning::label("leader")),
+            (Shade::Believed, Meaning::label("stale leader")),
+        ],
+        letters: vec![
+            ('K', Meaning::KILLED),
+            ('S', Meaning::PAUSED),
+            ('C', Meaning::event("resumed", "{who} resumes")),
+            ('R', Meaning::event("resigned", "{who} resigns")),
+        ],
         lanes: lanes.collect(),
+        ..Timeline::default()
     }
 }
 
@@ -190,8 +216,14 @@ mod tests {
     #[test]
     fn dropped_records_make_checks_inconclusive() {
         let result = |is_met, certain, dropped| {
-            let mut part = Part::new("an election");
-            check(&mut part, "a claim", "so".to_owned(), (is_met, certain), dropped);
+            let mut part = Part::new("test", "an election");
+            check(
+                &mut part,
+                Claim::new("test", "a claim"),
+                "so".to_owned(),
+                (is_met, certain),
+                dropped,
+            );
             part.checks[0].result
         };
         assert_eq!(

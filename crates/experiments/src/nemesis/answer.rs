@@ -42,15 +42,15 @@ pub fn answer(report: &Report, records: &[Record], faults: usize) -> String {
 mod tests {
     use super::*;
     use locklab_cli::FaultName;
-    use locklab_report::Part;
+    use locklab_report::{Claim, Part};
     use locklab_shop::strategy::StrategyId;
 
     fn report(is_met: Option<bool>) -> Report {
-        let mut part = Part::new("a run");
-        part.check("it recovers", "it did", true);
+        let mut part = Part::new("test", "a run");
+        part.check(Claim::new("test", "it recovers"), "it did", true);
         match is_met {
-            Some(is_met) => part.check("no lock is leaked", "seen", is_met),
-            None => part.unknown("no lock is leaked", "nothing was audited"),
+            Some(is_met) => part.check(Claim::new("test", "no lock is leaked"), "seen", is_met),
+            None => part.unknown(Claim::new("test", "no lock is leaked"), "nothing was audited"),
         }
         Report { parts: vec![part], ..Report::new("nemesis") }
     }

@@ -13,9 +13,10 @@ use super::{
     workload::Workload,
 };
 use locklab_cli::FaultName;
+use locklab_lab_report::strategy_names;
 use locklab_report::{
-    LockOutcome, Part, Picture, Table, Timeline, counted,
-    timeline::{Lane, Shade, Span},
+    Claim, LockOutcome, Part, Picture, Table, Timeline, counted,
+    timeline::{Lane, Meaning, Shade, Span},
 };
 use locklab_shop::{registry::Definition, strategy::server::Store};
 
@@ -42,12 +43,20 @@ pub fn write_report(
     check_recoveries(part, records, phases, hint);
     records.iter().for_each(|record| check_guarantee(part, record));
     check_coverage(part, records, phases, faults, &all, hint);
-    part.measure("purchases", "total", vec![all.all as f64]);
-    let columns =
-        ["strategy", "purchases", "confirmed", "unknown", "expired", "fenced", "ledgers", "lost"];
+    part.measure("purchases", "purchases", "total", vec![all.all as f64]);
+    let columns = [
+        ("strategy", "strategy"),
+        ("purchases", "purchases"),
+        ("confirmed", "confirmed"),
+        ("unknown", "unknown"),
+        ("expired", "expired"),
+        ("fenced", "fenced"),
+        ("ledgers", "ledgers"),
+        ("ledgers-lost", "lost"),
+    ];
     let title = "Purchases by strategy. Each product has a ledger of its sales. The last two \
         columns count the ledgers that were audited and the ledgers that were lost";
-    part.table(title, &columns, records.iter().map(row).collect());
+    part.table("purchases", title, &columns, records.iter().map(row).collect());
     part.tables.extend(recoveries(records, phases));
     part.pictures.extend(timeline(workload, phases).map(Picture::Timeline));
     part.evidence.extend(phases.iter().map(|phase| {
@@ -80,7 +89,7 @@ fn check_all(part: &mut Part, records: &[Record], all: &Count, hint: &str) {
     let hint = if has_failed_audits { "" } else { hint };
     let ledgers: u64 = records.iter().map(|record| record.ledgers.0).sum();
     let Count { all: purchases, sold, unknown, .. } = all;
-    let mut check = |violation, claim: &str, success: String, checked: u64| {
+    let mut check = |violation, claim: Claim, success: String, checked: u64| {
         let violations_of = violations_of(records, &violation);
         match (&violations_of[..], checked) {
             ([], 0) => part.unknown(claim, format!("{NOT_AUDITED}{hint}")),
@@ -88,8 +97,11 @@ fn check_all(part: &mut Part, records: &[Record], all: &Count, hint: &str) {
             _ => part.check(claim, first(&violations_of), false),
         }
     };
-    let claim = "the data store recorded every confirmed sale. Any other recorded sale belongs to \
-        a request with an unknown outcome";
+    let claim = Claim::new(
+        "sales-recorded",
+        "the data store recorded every confirmed sale. Any other recorded sale belongs to a \
+         request with an unknown outcome",
+    );
     let products = counted(ledgers, "product", "products");
     let sales = counted(*sold, "sale", "sales");
     let unsure = counted(*unknown, "purchase", "purchases");
@@ -99,29 +111,30 @@ fn check_all(part: &mut Part, records: &[Record], all: &Count, hint: &str) {
     );
     check(Violation::Ledger, claim, observed, ledgers);
     if records.iter().any(|record| record.lock.definition().store != Store::Redis) {
-        let claim = "every SQL sale is all or nothing";
+        let claim = Claim::new("sales-atomic", "every SQL sale is all or nothing");
         let compared = records.iter().map(|record| record.compared).sum();
         let products = counted(compared, "product", "products");
         let observed = format!("the units sold equal the sum of the orders, for {products}");
         check(Violation::PartialSale, claim, observed, compared);
     }
-    let claim = "/audit passes only if the sales and the stock add up";
+    let claim = Claim::new("audit-correct", "/audit passes only if the sales and the stock add up");
     check(
         Violation::Audit,
         claim,
         format!("the test checked the audit result of {products}"),
         ledgers,
     );
-    let claim = "every response is valid, and the only server error is 503";
+    let claim =
+        Claim::new("responses-valid", "every response is valid, and the only server error is 503");
     let observed =
         format!("the clients attempted {}", counted(*purchases, "purchase", "purchases"));
     check(Violation::InvalidResponse, claim, observed, *purchases);
     let unaudited: Vec<&String> = records.iter().flat_map(|record| &record.unaudited).collect();
     if !unaudited.is_empty() {
-        part.unknown("every product is audited", first(&unaudited));
+        part.unknown(Claim::new("products-audited", "every product is audited"), first(&unaudited));
     }
     let stuck: Vec<&String> = records.iter().flat_map(|record| &record.stuck).collect();
-    let claim = "no lock is leaked";
+    let claim = Claim::new("no-leaked-lock", "no lock is leaked");
     match (&stuck[..], *purchases) {
         ([], 0) => part.unknown(claim, format!("{NOT_AUDITED}{hint}")),
         ([], _) => {
@@ -171,7 +184,7 @@ fn check_recoveries(part: &mut Part, records: &[Record], phases: &[Phase], hint:
                 .push(format!("a Locklab instance did not become ready after the fault `{name}`"));
         }
     }
-    let claim = "every strategy recovers after every fault";
+    let claim = Claim::new("recovery", "every strategy recovers after every fault");
     match (phases, &unrecovered[..]) {
         ([], _) => part.unknown(claim, format!("no fault was injected{hint}")),
         (_, []) => {
@@ -203,7 +216,10 @@ fn check_guarantee(part: &mut Part, record: &Record) {
         let oversold = counted(excused, "product was", "products were");
         let audited = counted(*ledgers, "product", "products");
         let observed = format!("{oversold} oversold. Locklab audited {audited}");
-        let claim = format!("control: `{name}` oversells, and the audit detects it");
+        let claim = Claim::control(
+            format!("control-oversell.{name}"),
+            format!("`{name}` oversells, and the audit detects it"),
+        );
         // An oversell that the audit misses fails the check of `/audit`.
         return match (excused, ledgers) {
             (0, 0) => part.unknown(claim, "no product was audited"),
@@ -211,7 +227,10 @@ fn check_guarantee(part: &mut Part, record: &Record) {
             _ => part.check(claim, observed, true),
         };
     }
-    let claim = format!("`{name}` does not oversell while its guarantee applies");
+    let claim = Claim::new(
+        format!("no-oversell.{name}"),
+        format!("`{name}` does not oversell while its guarantee applies"),
+    );
     let beyond = match excused {
         0 => String::new(),
         products => {
@@ -238,7 +257,7 @@ fn check_coverage(
     hint: &str,
 ) {
     let mut check =
-        |fault: FaultName, concerns: fn(&Definition) -> bool, claim: &str, count: u64| {
+        |fault: FaultName, concerns: fn(&Definition) -> bool, claim: Claim, count: u64| {
             if !faults.contains(&fault) || !records.iter().any(|it| concerns(it.lock.definition()))
             {
                 return;
@@ -260,10 +279,12 @@ fn check_coverage(
             }
         };
     let [stop, replies] = COVERAGE_FAULTS;
-    let claim = "at least one lock expired mid-work";
+    let claim = Claim::new("expiry-covered", "at least one lock expired mid-work");
     check(stop, |row| row.has_lock() && !is_control(row), claim, all.outlived);
-    let claim =
-        "at least one client lost the response to a sale, and confirmed the sale by retrying";
+    let claim = Claim::new(
+        "lost-response-covered",
+        "at least one client lost the response to a sale, and confirmed the sale by retrying",
+    );
     check(replies, |row| row.store == Store::Redis, claim, all.unheard);
 }
 
@@ -296,21 +317,21 @@ fn recoveries(records: &[Record], phases: &[Phase]) -> Option<Table> {
         });
         iter::once(name.name()).chain(cells).collect()
     });
-    let columns: Vec<&str> =
-        iter::once("fault").chain(locks.iter().map(|lock| lock.name)).collect();
+    let heads = iter::once("fault").chain(locks.iter().map(|lock| lock.name));
+    let columns = Vec::from_iter(heads.map(|name| (name, name)));
     let title = "Recovery time in seconds. It is the time from the end of a fault until the \
         affected strategy makes its next sale";
     // A fault may hit none of the selected strategies.
     let rows: Vec<_> =
         rows.filter(|row: &Vec<String>| row[1..].iter().any(|it| !it.is_empty())).collect();
-    (!rows.is_empty()).then(|| Table::new(title, &columns, rows))
+    (!rows.is_empty()).then(|| Table::new("recovery-time", title, &columns, rows))
 }
 
 /// A timeline of the faults, and of the sales of each strategy.
 fn timeline(workload: &Workload, phases: &[Phase]) -> Option<Timeline> {
     let from_ns = phases.first()?.span.from_ns;
     let until_ns = phases.last()?.span.until_ns;
-    let lane = |name: &str, spans| Lane { name: name.to_owned(), spans, marks: Vec::new() };
+    let lane = |name: &str, spans| Lane::new(name, spans, Vec::new());
     let faults = lane("faults", phases.iter().map(|phase| phase.span).collect());
     let strategies = workload.strategies.iter().map(|products| {
         let sales = products.sales.lock().clone();
@@ -322,9 +343,13 @@ fn timeline(workload: &Workload, phases: &[Phase]) -> Option<Timeline> {
         title: "Sales during faults".to_owned(),
         from_ns,
         until_ns,
-        legend: vec![(Shade::Overlap, "fault active"), (Shade::Granted, "selling")],
+        legend: vec![
+            (Shade::Overlap, Meaning::event("fault active", "a fault is injected")),
+            (Shade::Granted, Meaning::event("selling", "{who} is selling")),
+        ],
         letters: Vec::new(),
         lanes: iter::once(faults).chain(strategies).collect(),
+        identifiers: strategy_names(),
     })
 }
 
@@ -338,7 +363,7 @@ mod tests {
     #[test]
     fn a_longer_run_is_advised_only_if_it_can_help() {
         let is_advised = |record: Record, faults: &[FaultName], is_complete| {
-            let mut part = Part::new("a run");
+            let mut part = Part::new("test", "a run");
             let workload = Workload::new(&[]).unwrap();
             write_report(&mut part, &workload, &[record], &[], faults, is_complete);
             part.checks[0].seen.ends_with(RUN_LONGER)
@@ -353,7 +378,7 @@ mod tests {
 
     #[test]
     fn unchecked_claims_are_unknown() {
-        let mut part = Part::new("a run that was stopped at once");
+        let mut part = Part::new("test", "a run that was stopped at once");
         check_all(&mut part, &[Record::default()], &Count::default(), "");
         assert!(
             part.checks.iter().all(|check| check.result == CheckResult::Inconclusive),
@@ -373,7 +398,7 @@ mod tests {
                 recoveries: vec![recovery],
                 is_healthy: true,
             }];
-            let mut part = Part::new("a run");
+            let mut part = Part::new("test", "a run");
             check_all(&mut part, &records, &Count { all: 1, ..Count::default() }, "");
             check_recoveries(&mut part, &records, &phases, "");
             let passes = part.checks.iter().filter(|check| check.result == CheckResult::Passed);
@@ -388,7 +413,7 @@ mod tests {
     #[test]
     fn control_without_an_oversell_is_unknown() {
         let result = |ledgers, excused| {
-            let mut part = Part::new("a run");
+            let mut part = Part::new("test", "a run");
             let lock = StrategyId::None;
             let ledgers = (ledgers, 0);
             check_guarantee(&mut part, &Record { lock, ledgers, excused, ..Record::default() });
@@ -413,7 +438,7 @@ mod tests {
                 is_healthy: true,
             };
             let phases: Vec<Phase> = injected.iter().map(phase).collect();
-            let mut part = Part::new("a run");
+            let mut part = Part::new("test", "a run");
             let all = Count { unheard, ..Count::default() };
             let records = [Record { lock, ..Record::default() }];
             check_coverage(&mut part, &records, &phases, faults, &all, "");

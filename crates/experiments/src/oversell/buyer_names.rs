@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use crate::FinalState;
-use locklab_report::{RunEntry, Timeline};
+use locklab_lab_report::RunEntry;
+use locklab_report::Timeline;
 
 /// The name of each buyer, by the id of its order.
 pub type BuyerNames = BTreeMap<String, String>;

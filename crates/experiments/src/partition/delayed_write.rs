@@ -16,7 +16,7 @@ use crate::{
 };
 use locklab_lab::Lab;
 use locklab_locks::step::Step;
-use locklab_report::Part;
+use locklab_report::{Claim, Part};
 use locklab_shop::{
     order::Order,
     product::Product,
@@ -31,11 +31,22 @@ pub async fn run_delayed_write(
     context: &Context<'_>,
     part: &mut Part,
 ) -> Result<(), ScenarioError> {
-    let safe = "control: with `safe`, the stale write is accepted and oversells";
-    let watchdog = "control: with `watchdog`, the stale write is accepted and oversells";
-    let fenced = "with `fenced`, the stale write is rejected, so there is no oversell";
-    let reset =
-        "with `watchdog` and a client timeout, the write never arrives, so there is no oversell";
+    let safe = Claim::control(
+        "stale-write-accepted.safe",
+        "with `safe`, the stale write is accepted and oversells",
+    );
+    let watchdog = Claim::control(
+        "stale-write-accepted.watchdog",
+        "with `watchdog`, the stale write is accepted and oversells",
+    );
+    let fenced = Claim::new(
+        "stale-write-rejected.fenced",
+        "with `fenced`, the stale write is rejected, so there is no oversell",
+    );
+    let reset = Claim::new(
+        "write-dropped",
+        "with `watchdog` and a client timeout, the write never arrives, so there is no oversell",
+    );
     for (claim, lock, gives_up, sold) in [
         (safe, StrategyId::Safe, false, 2),
         (watchdog, StrategyId::Watchdog, false, 2),

@@ -18,7 +18,7 @@ use locklab_locks::{
     lock::Votes,
     wait::{RetryOptions, RetryPolicy},
 };
-use locklab_report::Part;
+use locklab_report::{Claim, Part};
 use locklab_shop::{
     measure::clock::millis, outcome::Outcome, product::Product, strategy::StrategyId,
 };
@@ -48,12 +48,16 @@ pub async fn minority(
     let progress = Progress::spinner(format!("Selling with {MINORITY} of 5 nodes {}", state(how)));
     let observed = run_outage(context, testbed, how, MINORITY, part).await?;
     let sales = sold(&observed.attempts).count();
-    let claim = format!("purchases continue with 2 of 5 nodes {}", state(how));
+    let claim = Claim::new(
+        id("available", how),
+        format!("purchases continue with 2 of 5 nodes {}", state(how)),
+    );
     part.check(claim, outcomes(&observed.attempts), sales > 0);
     if sales > 0 {
         let expected = Votes { granted: MAJORITY, refused: 0, failed: MINORITY };
         let as_expected = sold(&observed.attempts).filter(|it| it.votes == Some(expected)).count();
-        let claim = "for every sale, 3 nodes granted the lock and 2 nodes failed";
+        let claim =
+            Claim::new("votes", "for every sale, 3 nodes granted the lock and 2 nodes failed");
         part.check(
             claim,
             format!("this was true for {as_expected} of {sales} sales"),
@@ -61,11 +65,18 @@ pub async fn minority(
         );
     }
     let is_exact = observed.final_state.is_exact(context.args.purchases);
-    part.check("every unit is sold exactly once", observed.final_state.numbers(), is_exact);
+    part.check(
+        Claim::new("sold-once", "every unit is sold exactly once"),
+        observed.final_state.numbers(),
+        is_exact,
+    );
 
     progress.set_message(format!("Running the control with {MAJORITY} of 5 nodes {}", state(how)));
     let control = run_outage(context, testbed, how, MAJORITY, part).await?;
-    let claim = format!("control: nothing is sold with 3 of 5 nodes {}", state(how));
+    let claim = Claim::control(
+        id("control-no-sales", how),
+        format!("nothing is sold with 3 of 5 nodes {}", state(how)),
+    );
     part.check(claim, outcomes(&control.attempts), sold(&control.attempts).count() == 0);
     Ok(())
 }
@@ -81,7 +92,10 @@ pub async fn majority(
     let _progress = Progress::spinner(format!("Selling with {MAJORITY} of 5 nodes {}", state(how)));
     let observed = run_outage(context, testbed, how, MAJORITY, part).await?;
     let is_met = observed.attempts.iter().all(|it| it.outcome == Outcome::Unavailable);
-    let claim = format!("every purchase is `unavailable` with 3 of 5 nodes {}", state(how));
+    let claim = Claim::new(
+        id("unavailable", how),
+        format!("every purchase is `unavailable` with 3 of 5 nodes {}", state(how)),
+    );
     if sold(&observed.attempts).count() == 0 {
         observed.schedule.check(part, claim, outcomes(&observed.attempts), is_met);
     } else {
@@ -89,14 +103,17 @@ pub async fn majority(
     }
     let ms = millis(observed.recovery);
     let name = format!("time to first sale after {} nodes recover", state(how));
-    part.measure(name, "ms", vec![ms]);
+    part.measure(id("recovery-time", how), name, "ms", vec![ms]);
     if how == FailureMode::Kill {
-        let claim = format!("restarted nodes do not vote for {} ms", delay.as_millis());
+        let claim = Claim::new(
+            "restart-delay",
+            format!("restarted nodes do not vote for {} ms", delay.as_millis()),
+        );
         let text = format!("the first sale came after {ms:.0} ms");
         part.check(claim, text, observed.recovery >= delay);
     }
     let is_exact = observed.final_state.is_exact(context.args.purchases);
-    let claim = "after recovery, every unit is sold exactly once";
+    let claim = Claim::new("sold-once", "after recovery, every unit is sold exactly once");
     part.check(claim, observed.final_state.numbers(), is_exact);
     Ok(())
 }
@@ -151,6 +168,11 @@ pub fn outcomes(attempts: &[Attempt]) -> String {
     let counts = counts.filter(|(_, count)| *count > 0);
     let descriptions = counts.map(|(outcome, count)| format!("{count} {}", <&str>::from(outcome)));
     descriptions.collect::<Vec<_>>().join(", ")
+}
+
+/// The id of a check or a figure that exists for each failure mode.
+pub fn id(prefix: &str, how: FailureMode) -> String {
+    format!("{prefix}.{}", locklab_cli::name(&how))
 }
 
 /// The state of the failed nodes, for reports.

@@ -8,7 +8,7 @@ use tokio::time::Duration;
 
 use super::{
     Context,
-    node_loss::{outcomes, past, state},
+    node_loss::{self, outcomes, past, state},
     testbed::HISTORY,
     workload::{Attempt, Clients, sold},
 };
@@ -20,7 +20,7 @@ use crate::{
 use locklab_cli::FailureMode;
 use locklab_lab::Lab;
 use locklab_locks::wait::{RetryOptions, RetryPolicy};
-use locklab_report::Part;
+use locklab_report::{Claim, Part};
 use locklab_shop::{
     measure::clock::millis, outcome::Outcome, product::Product, strategy::StrategyId,
 };
@@ -39,6 +39,14 @@ enum Target {
 }
 
 impl Target {
+    fn id(self) -> &'static str {
+        match self {
+            Self::Connected => "connected",
+            Self::Leader => "leader",
+            Self::Majority => "majority",
+        }
+    }
+
     /// The name for reports.
     fn label(self, how: FailureMode) -> &'static str {
         if self == Self::Connected { "the connected server" } else { self.name(how) }
@@ -152,6 +160,7 @@ impl Ensemble {
         let lock = self.lock;
         let product = Product::default();
         let what = format!("{} is {}", target.label(how), state(how));
+        let id = |prefix: &str| node_loss::id(&format!("{prefix}.{}", target.id()), how);
         let _progress = Progress::spinner(format!("Selling with `{}` while {what}", lock.name()));
         self.until_available().await?;
         let shop = Arc::clone(self.lab.shop());
@@ -172,7 +181,8 @@ impl Ensemble {
         let failed_at = clients.fault_injected();
         if target == Target::Majority {
             let attempts = clients.attempts_since(failed_at).await?;
-            let claim = format!("control: when {what}, nothing is sold");
+            let claim =
+                Claim::control(id("control-no-sales"), format!("when {what}, nothing is sold"));
             part.check(claim, outcomes(&attempts), sold(&attempts).count() == 0);
             if how == FailureMode::Kill {
                 return Ok(());
@@ -188,7 +198,7 @@ impl Ensemble {
                 may_fail || matches!(it.outcome, Outcome::Sold | Outcome::SoldOut | Outcome::Busy)
             };
             let is_met = attempts.iter().all(is_ok) && sold(&attempts).count() > 0;
-            let claim = format!("when {what}, {claim}");
+            let claim = Claim::new(id("available"), format!("when {what}, {claim}"));
             // No lock outlives its lease, so a TTL shorter than the election leaves no margin.
             let is_outlived = |it: &Attempt| {
                 it.outcome == Outcome::Lost && it.ended.duration_since(it.began) >= args.ttl
@@ -203,7 +213,12 @@ impl Ensemble {
             }
             let first = sold(&attempts).filter(|it| it.began >= failed_at).map(|it| it.ended).min();
             let ms = first.map(|first| millis(first.duration_since(failed_at)));
-            part.measure(format!("time to next sale when {what}"), "ms", ms.into_iter().collect());
+            part.measure(
+                id("recovery-time"),
+                format!("time to next sale when {what}"),
+                "ms",
+                ms.into_iter().collect(),
+            );
         }
         for &at in &victims {
             self.servers[at].recover(how).await?;
@@ -211,7 +226,8 @@ impl Ensemble {
         // The remaining stock could not be sold without a quorum.
         clients.until_sold_out().await?;
         let final_state = FinalState::of(&self.lab, &product, lock).await?;
-        let claim = format!("when {what}, every unit is sold exactly once");
+        let claim =
+            Claim::new(id("sold-once"), format!("when {what}, every unit is sold exactly once"));
         part.check(claim, final_state.numbers(), final_state.is_exact(args.purchases));
         let conditions =
             json!({ "away": victims.len(), "who": target.name(how), "how": past(how) });

@@ -20,7 +20,7 @@ use crate::{
 use locklab_cli::FailureMode;
 use locklab_embedded::fake_clock::Clock;
 use locklab_locks::{lock::Votes, step::Step};
-use locklab_report::Part;
+use locklab_report::{Claim, Part};
 use locklab_shop::{
     order::{Order, receipt::Receipt},
     product::Product,
@@ -62,12 +62,18 @@ pub async fn restart(context: &Context<'_>, part: &mut Part) -> Result<(), Scena
         let fault = Fault::NodeCrashes;
         let mut observed = run_buyers(context, &mut testbed, lock, fault, conditions).await?;
         if is_control {
-            let claim = "control: without a restart delay, two buyers hold the lock and oversell";
+            let claim = Claim::control(
+                "control-oversell",
+                "without a restart delay, two buyers hold the lock and oversell",
+            );
             observed.check(part, claim, observed.is_oversold());
             observed.draw(part);
         } else {
-            let claim = format!(
-                "with a restart delay of {ms} ms, the second buyer cannot acquire the lock"
+            let claim = Claim::new(
+                "restart-delay",
+                format!(
+                    "with a restart delay of {ms} ms, the second buyer cannot acquire the lock"
+                ),
             );
             observed.check(part, claim, observed.is_second_blocked());
         }
@@ -80,14 +86,24 @@ pub async fn restart(context: &Context<'_>, part: &mut Part) -> Result<(), Scena
 pub async fn clock(context: &Context<'_>, part: &mut Part) -> Result<(), ScenarioError> {
     let lock = StrategyId::Redlock;
     let step_ms = (context.args.ttl + CLOCK_STEP_MARGIN).as_millis() as u64;
-    let stepped_claim = format!(
-        "when one node's clock jumps by {step_ms} ms, two buyers hold the lock and oversell"
+    let stepped_claim = Claim::new(
+        "oversell",
+        format!(
+            "when one node's clock jumps by {step_ms} ms, two buyers hold the lock and oversell"
+        ),
     );
-    let control_claim = "control: without a clock jump, the second buyer cannot acquire the lock";
+    let control_claim = Claim::control(
+        "control-blocked",
+        "without a clock jump, the second buyer cannot acquire the lock",
+    );
     let fenced_claim = |lock: StrategyId| {
         let name = lock.name();
-        format!(
-            "`{name}` does not oversell when the clock jumps on the Redis that stores the stock"
+        Claim::new(
+            format!("no-oversell.{name}"),
+            format!(
+                "`{name}` does not oversell when the clock jumps on the Redis that stores the \
+                 stock"
+            ),
         )
     };
     let requested = TestbedOptions { clocks: true, all: true, ..context.options() };
@@ -95,7 +111,7 @@ pub async fn clock(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
         Ok(testbed) => testbed,
         // Without libfaketime, no clock can be stepped.
         Err(ScenarioError::System(error)) if error.kind() == io::ErrorKind::NotFound => {
-            let claims = [stepped_claim, control_claim.to_owned()].into_iter();
+            let claims = [stepped_claim, control_claim].into_iter();
             for claim in claims.chain(fenced().map(fenced_claim)) {
                 part.unknown(claim, &error);
             }

@@ -18,7 +18,7 @@ use crate::{
 };
 use locklab_embedded::{Embedded, locklab};
 use locklab_lab::http_client::{self, ask};
-use locklab_report::{Part, Picture};
+use locklab_report::{Claim, Part, Picture};
 use locklab_shop::{
     order::Order,
     outcome::Outcome,
@@ -118,12 +118,18 @@ fn is_fenced(lock: StrategyId) -> bool {
     lock.definition().expected == Expected::ExactAlways
 }
 
-fn claim(lock: StrategyId) -> String {
+fn claim(lock: StrategyId) -> Claim {
     let name = lock.name();
     if is_fenced(lock) {
-        format!("with `{name}`, the stale write is rejected, so there is no oversell")
+        Claim::new(
+            format!("stale-write-rejected.{name}"),
+            format!("with `{name}`, the stale write is rejected, so there is no oversell"),
+        )
     } else {
-        format!("with `{name}` (no fencing), the stale write is accepted and oversells")
+        Claim::new(
+            format!("stale-write-accepted.{name}"),
+            format!("with `{name}` (no fencing), the stale write is accepted and oversells"),
+        )
     }
 }
 

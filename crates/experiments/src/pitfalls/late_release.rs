@@ -16,8 +16,12 @@ use crate::{
         race::buyer_plan::Plan,
     },
 };
+use locklab_lab_report::{Run, RunEntry};
 use locklab_locks::step::Step;
-use locklab_report::{Part, Picture, Run, RunEntry, timeline::Shade};
+use locklab_report::{
+    Claim, Part, Picture,
+    timeline::{Meaning, Shade},
+};
 use locklab_shop::{order::Order, outcome::Outcome};
 
 /// One for the first buyer, and one for which the other two compete.
@@ -123,19 +127,33 @@ impl Observed {
             final_state.numbers()
         );
         if trial.expects_bug() {
-            part.check("the late DEL frees the second buyer's lock", release, self.is_deleted);
+            part.check(
+                Claim::new("lock-deleted", "the late DEL frees the second buyer's lock"),
+                release,
+                self.is_deleted,
+            );
             let is_oversold = third.success && final_state.tally.oversold() == 1;
-            part.check("a third buyer gets in, so the product is oversold", sales, is_oversold);
+            part.check(
+                Claim::new("oversold", "a third buyer gets in, so the product is oversold"),
+                sales,
+                is_oversold,
+            );
         } else {
             let claim = match trial.lock.definition().is_custom {
-                true => {
-                    "the late release leaves the second buyer's lock, if nothing interrupts that release"
-                }
-                false => "the late release leaves the second buyer's lock",
+                true => Claim::new(
+                    "lock-kept",
+                    "the late release leaves the second buyer's lock, if nothing interrupts that \
+                     release",
+                ),
+                false => Claim::new("lock-kept", "the late release leaves the second buyer's lock"),
             };
             part.check(claim, release, !self.is_deleted);
             let is_exact = third.outcome == Outcome::Busy && final_state.is_exact(UNITS);
-            part.check("a third buyer is blocked, so there is no oversell", sales, is_exact);
+            part.check(
+                Claim::new("no-oversell", "a third buyer is blocked, so there is no oversell"),
+                sales,
+                is_exact,
+            );
         }
     }
 
@@ -153,17 +171,31 @@ impl Observed {
                 }
             }
         }
-        timeline.legend =
-            vec![(Shade::Granted, "holds the lock"), (Shade::Believed, "has lost the lock")];
+        timeline.legend = vec![
+            (Shade::Granted, Meaning::label("holds the lock")),
+            (Shade::Believed, Meaning::label("has lost the lock")),
+        ];
         if third.lock_acquired {
-            timeline.legend.push((Shade::Overlap, "concurrent holders"));
+            timeline.legend.push((Shade::Overlap, Meaning::label("concurrent holders")));
         } else {
             mark_wait(&mut timeline, THIRD, third);
         }
-        mark(&mut timeline, FIRST, self.stopped_ns, ('S', "paused"));
-        mark(&mut timeline, FIRST, self.resumed_ns, ('C', "resumes"));
-        let release =
-            if self.is_deleted { ('D', "deletes the lock") } else { ('L', "leaves the lock") };
+        mark(&mut timeline, FIRST, self.stopped_ns, ('S', Meaning::PAUSED));
+        mark(&mut timeline, FIRST, self.resumed_ns, ('C', Meaning::RESUMES));
+        let release = if self.is_deleted {
+            (
+                'D',
+                Meaning::event(
+                    "deletes the lock",
+                    "{who} deletes the lock that another buyer holds",
+                ),
+            )
+        } else {
+            (
+                'L',
+                Meaning::event("leaves the lock", "{who} leaves the lock that another buyer holds"),
+            )
+        };
         mark(&mut timeline, FIRST, first.ended_ns, release);
         // In text, later marks cover earlier ones, and the sale matters more than the pause.
         timeline.lanes[0].marks.sort_by_key(|mark| mark.letter != 'S');

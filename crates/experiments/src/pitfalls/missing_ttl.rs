@@ -14,10 +14,11 @@ use crate::{
         race::buyer_plan::Plan,
     },
 };
+use locklab_lab_report::RunEntry;
 use locklab_locks::{lock::holders::Expiry, step::Step};
 use locklab_report::{
-    Part, Picture, RunEntry, Timeline,
-    timeline::{EXPIRY, Lane, Shade, Span},
+    Claim, Part, Picture, Timeline,
+    timeline::{EXPIRY, Lane, Meaning, Shade, Span},
 };
 use locklab_shop::{measure::clock, order::Order, outcome::Outcome};
 
@@ -63,26 +64,38 @@ pub(super) async fn run(trial: Trial<'_>, part: &mut Part) -> Result<(), Scenari
     );
     if trial.expects_bug() {
         let is_blocked = next.outcome == Outcome::Busy && final_state.tally.sold == 0;
-        let claim = "EXPIRE is never sent, so the lock blocks every later buyer";
+        let claim =
+            Claim::new("lock-stuck", "EXPIRE is never sent, so the lock blocks every later buyer");
         part.check(claim, observed, is_stuck && is_blocked);
     } else {
         // The commands of a custom lock are unknown, so only its outcome is judged.
         let (claim, is_explained) = match step {
             _ if !lock.definition().is_custom => (
-                "the lock is created with its TTL, so the next buyer is served",
+                Claim::new(
+                    "lock-expires",
+                    "the lock is created with its TTL, so the next buyer is served",
+                ),
                 expires_ns.is_some(),
             ),
-            Step::AfterAcquire => {
-                ("the next buyer is served after a kill that follows a complete acquire", true)
-            }
-            _ => {
-                ("the next buyer is served after a kill between the commands of the acquire", true)
-            }
+            Step::AfterAcquire => (
+                Claim::new(
+                    "lock-expires",
+                    "the next buyer is served after a kill that follows a complete acquire",
+                ),
+                true,
+            ),
+            _ => (
+                Claim::new(
+                    "lock-expires",
+                    "the next buyer is served after a kill between the commands of the acquire",
+                ),
+                true,
+            ),
         };
         part.check(claim, observed, is_explained && next.success && final_state.is_exact(1));
     }
     let lesson = if is_stuck { "its lock never expires" } else { "the next buyer waited {}" };
-    part.waited("time that the next buyer waited", lesson, vec![next.wait_ms]);
+    part.waited("wait-time", "time that the next buyer waited", lesson, vec![next.wait_ms]);
     if number == 1 {
         part.pictures.push(picture(&final_state, killed_ns, expires_ns, &next));
     }
@@ -108,18 +121,18 @@ fn picture(
     let mut timeline = Timeline {
         title: "Lock timeline".to_owned(),
         from_ns: killed_ns,
-        legend: vec![(Shade::Granted, "holds the lock")],
+        legend: vec![(Shade::Granted, Meaning::label("holds the lock"))],
         ..recorded.unwrap_or_default()
     };
     timeline.lanes.retain(|lane| lane.name == NEXT);
     for lane in &mut timeline.lanes {
         lane.marks.retain(|mark| mark.letter != '.');
     }
-    timeline.lanes.insert(0, Lane { name: FIRST.to_owned(), spans: vec![held], marks: vec![] });
-    mark(&mut timeline, FIRST, killed_ns, ('K', "killed"));
+    timeline.lanes.insert(0, Lane::new(FIRST, vec![held], vec![]));
+    mark(&mut timeline, FIRST, killed_ns, ('K', Meaning::KILLED));
     // A lock that was already free may not have expired.
     if let Some(at_ns) = expires_ns.filter(|it| *it > killed_ns) {
-        mark(&mut timeline, FIRST, at_ns, (EXPIRY, "TTL expires"));
+        mark(&mut timeline, FIRST, at_ns, (EXPIRY, Meaning::EXPIRY));
     }
     mark_wait(&mut timeline, NEXT, next);
     Picture::Timeline(timeline)

@@ -5,18 +5,15 @@ use std::cmp::Reverse;
 use maud::{Markup, html};
 
 use super::text::linked;
-use crate::{Check, CheckResult, Report, sentence::sentence, subject::Subject};
+use crate::{Check, CheckResult, Part, Report, sentence::sentence_keeping, subject::Subject};
 
 /// An observation of up to this many characters, such as "3 schedules", fits beside its claim.
 const INLINE_CHARS_MAX: usize = 16;
 
-/// Renders the expected and observed result of each check of an experiment.
-pub fn checks(checks: &[Check]) -> Markup {
-    checks_about(checks, Subject::Experiment)
-}
-
-pub(super) fn checks_about(checks: &[Check], subject: Subject) -> Markup {
-    let mut checks: Vec<&Check> = checks.iter().collect();
+/// Renders the expected and observed result of each check of a part.
+pub fn checks(report: &Report, part: &Part) -> Markup {
+    let subject = report.subject();
+    let mut checks: Vec<&Check> = part.checks.iter().collect();
     // The checks of an experiment tell its story in order.
     if subject == Subject::UserCode {
         checks.sort_by_key(|check| Reverse(check.result));
@@ -27,7 +24,7 @@ pub(super) fn checks_about(checks: &[Check], subject: Subject) -> Markup {
                 @for check in checks {
                     li {
                         span class=(class(check.result, subject)) { (subject.badge(check.result)) }
-                        div { (describe(check, subject)) }
+                        div { (describe(report, check)) }
                     }
                 }
             }
@@ -35,27 +32,24 @@ pub(super) fn checks_about(checks: &[Check], subject: Subject) -> Markup {
     }
 }
 
-fn describe(check: &Check, subject: Subject) -> Markup {
-    let claim = &check.statement();
-    let seen = &check.seen;
-    let is_name = |it: &str| it.chars().all(|c| c.is_ascii_lowercase() || c == '-');
-    let named = claim.split_once(": ").filter(|it| subject == Subject::UserCode && is_name(it.0));
-    let label = if seen.contains(" Likely fix: ") { "Likely fix:" } else { "Fix:" };
-    let (seen, fix) = seen.rsplit_once(&format!(" {label} ")).unwrap_or((seen, ""));
+fn describe(report: &Report, check: &Check) -> Markup {
+    let Check { claim, seen, fix, .. } = check;
+    let sentence = |text: &str| linked(&sentence_keeping(&report.identifiers, text));
+    let trial = claim.label.as_ref().filter(|_| report.subject() == Subject::UserCode);
     let is_beside = seen.chars().count() <= INLINE_CHARS_MAX;
     html! {
         @if is_beside { span.count { (linked(seen)) } }
-        @match named {
-            Some((trial, claim)) => { code.trial { (trial) } " " (linked(&sentence(claim))) }
-            None => (linked(&sentence(claim))),
+        @match trial {
+            Some(trial) => { code.trial { (trial) } " " (sentence(&check.clause())) }
+            None => (sentence(&check.statement())),
         }
-        @if !is_beside { p.seen { (linked(&sentence(seen))) } }
-        @if !fix.is_empty() { p.fix { b { (label) } " " (linked(fix)) } }
+        @if !is_beside { p.seen { (sentence(seen)) } }
+        @if let Some(fix) = fix { p.fix { b { "Fix:" } " " (linked(fix)) } }
     }
 }
 
 /// How many checks passed.
-pub(super) fn tally(report: &Report) -> Markup {
+pub fn tally(report: &Report) -> Markup {
     html! { span class=(class(report.result(), report.subject())) { (report.passed()) } }
 }
 

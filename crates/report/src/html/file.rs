@@ -3,70 +3,90 @@
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 use serde::Serialize;
 
-use super::{ICON, checks::tally, guides::Guides, parts::fold, result, stylesheet};
+use super::{
+    ICON, STYLE,
+    checks::tally,
+    guides::Guides,
+    parts::{fold, panel},
+    verdict,
+};
 use crate::{Host, Report, sentence::capitalized};
 
-/// The HTML page of a report.
+/// The HTML page of a report: the verdict, then its parts.
 #[must_use]
 pub fn page(report: &Report) -> String {
-    // The checks of `advise` test strategies, not the recommended code.
-    let summary = (report.scenario != "advise").then(|| tally(report));
-    frame(report, summary, &result(report, false), report)
+    let body = html! {
+        (verdict::card(report, &[]))
+        @for part in &report.parts { (panel(report, part)) }
+    };
+    Frame { has_tally: true, has_result_in_title: true, style: "" }.page(report, &body, report)
 }
 
 /// The page of a report with another body, and with `data` as its JSON.
 #[must_use]
 pub fn page_with(report: &Report, body: &Markup, data: &impl Serialize) -> String {
-    frame(report, None, body, data)
+    Frame { has_tally: false, has_result_in_title: true, style: "" }.page(report, body, data)
 }
 
-fn frame(
-    report: &Report,
-    summary: Option<Markup>,
-    result: &Markup,
-    data: &impl Serialize,
-) -> String {
-    let icon = format!("data:image/svg+xml,{}", ICON.trim_end().replace('#', "%23"));
-    let guides = Guides::linked_from(result);
-    let page = html! {
-        (DOCTYPE)
-        html lang="en" {
-            head {
-                meta charset="utf-8";
-                meta name="viewport" content="width=device-width, initial-scale=1";
-                meta name="color-scheme" content="light dark";
-                title { "locklab " (report.scenario) (short_result(report)) }
-                link rel="icon" href=(icon);
-                style { (PreEscaped(stylesheet())) (PreEscaped(include_str!("file.css"))) }
-            }
-            body {
-                header.top {
-                    span.brand { img src=(icon) alt="" width="24" height="24"; "Locklab" }
-                    time { (report.timestamp.replace('T', " ").replace('Z', " UTC")) }
-                }
-                main {
-                    div.report-head {
-                        h1 { "locklab " (report.scenario) }
-                        @if let Some(summary) = summary { (summary) }
+/// How the frames of reports differ.
+#[derive(Debug, Clone, Copy)]
+pub struct Frame<'a> {
+    /// Whether the heading says how many checks passed.
+    pub has_tally: bool,
+    /// Whether the title of the page ends with the result.
+    pub has_result_in_title: bool,
+    /// Further CSS rules.
+    pub style: &'a str,
+}
+
+impl Frame<'_> {
+    /// The page of a report with this body, and with `data` as its JSON.
+    #[must_use]
+    pub fn page(self, report: &Report, body: &Markup, data: &impl Serialize) -> String {
+        let icon = format!("data:image/svg+xml,{}", ICON.trim_end().replace('#', "%23"));
+        let guides = Guides::linked_from(body);
+        let page = html! {
+            (DOCTYPE)
+            html lang="en" {
+                head {
+                    meta charset="utf-8";
+                    meta name="viewport" content="width=device-width, initial-scale=1";
+                    meta name="color-scheme" content="light dark";
+                    title {
+                        "locklab " (report.scenario)
+                        @if self.has_result_in_title { ": " (short_result(report)) }
                     }
-                    (guides.relink(result))
-                    (fold("Environment", &environment(report)))
-                    (fold("Raw data", &raw(data)))
-                    (guides.render())
+                    link rel="icon" href=(icon);
+                    style { (PreEscaped([STYLE, self.style, include_str!("file.css")].concat())) }
                 }
-                footer { span { "Locklab " (report.version) } }
+                body {
+                    header.top {
+                        span.brand { img src=(icon) alt="" width="24" height="24"; "Locklab" }
+                        time { (report.timestamp.replace('T', " ").replace('Z', " UTC")) }
+                    }
+                    main {
+                        div.report-head {
+                            h1 { "locklab " (report.scenario) }
+                            @if self.has_tally { (tally(report)) }
+                        }
+                        (guides.relink(body))
+                        (fold("Environment", &environment(report)))
+                        (fold("Raw data", &raw(data)))
+                        (guides.render())
+                    }
+                    footer { span { "Locklab " (report.version) } }
+                }
             }
-        }
-    };
-    page.into_string()
+        };
+        page.into_string()
+    }
 }
 
 /// The end of the title: the worst lock outcome, or else the result of the checks.
-fn short_result(report: &Report) -> String {
+fn short_result(report: &Report) -> &'static str {
     match report.locks().first() {
-        _ if report.scenario == "advise" => String::new(),
-        Some((outcome, _)) => format!(": {}", outcome.words()),
-        None => format!(": {}", report.subject().badge(report.result())),
+        Some((outcome, _)) => outcome.words(),
+        None => report.subject().badge(report.result()),
     }
 }
 

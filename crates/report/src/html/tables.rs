@@ -3,12 +3,11 @@
 use maud::{Markup, html};
 
 use super::{
-    highlight, schedule,
+    highlight,
     text::{first_sentence, linked, strategies},
 };
 use crate::{
     Figure, Table,
-    schedule::Schedule,
     sentence::{capitalized, sentence},
     summary::{Summary, short},
 };
@@ -20,27 +19,27 @@ const TEXT_MIN: usize = 40;
 const ACCEPTED_VERDICTS: [&str; 4] = ["holds", "fenced", "recovers", "released"];
 
 /// Renders a table in the form for its stable id.
-pub(super) fn by_id(id: Option<&str>, table: &Table) -> Markup {
-    match id {
-        Some("scope") => facts(table.rows.iter().filter(|row| cell(row, 0) != "Command")),
-        Some("warnings") => html! {
+pub(super) fn by_id(table: &Table) -> Markup {
+    match table.id.as_str() {
+        // The first row is the command, which the verdict shows.
+        "scope" => facts(table.rows.iter().skip(1)),
+        "warnings" => html! {
             p.seen { (linked(&table.title)) }
             ul.warnings { @for row in &table.rows { li { (linked(cell(row, 1))) } } }
         },
-        Some("events" | "commands") => log(table),
-        Some("limits") => limits(table),
+        "events" | "commands" => log(table),
+        "limits" => limits(table),
         _ => render_table(table),
     }
 }
 
-pub(super) fn cell(row: &[String], column: usize) -> &str {
+/// The text of a cell. Empty if the row is too short.
+pub fn cell(row: &[String], column: usize) -> &str {
     row.get(column).map_or("", String::as_str)
 }
 
-pub(super) fn render_table(table: &Table) -> Markup {
-    if let Some(steps) = Schedule::of(&table.columns, &table.rows) {
-        return schedule::render(&caption(&table.title), steps);
-    }
+/// Renders a table as a grid.
+pub fn render_table(table: &Table) -> Markup {
     let is_text = |cell: &String| cell.chars().count() > TEXT_MIN;
     let has_texts = table.rows.iter().flatten().any(is_text);
     let class = |column: usize| {
@@ -49,7 +48,7 @@ pub(super) fn render_table(table: &Table) -> Markup {
     };
     let classes: Vec<_> = (0..table.columns.len()).map(class).collect();
     let shown = || table.columns.iter().enumerate().filter(|(column, _)| table.is_shown(*column));
-    let names_strategies = cell(&table.columns, 0) == "strategy";
+    let names_strategies = table.column_ids.first().is_some_and(|id| *id == "strategy");
     html! {
         figure {
             figcaption { (caption(&table.title)) }
@@ -90,12 +89,12 @@ fn caption(title: &str) -> Markup {
 }
 
 /// Rows of a label and a text.
-pub(super) fn facts<'a>(rows: impl Iterator<Item = &'a Vec<String>>) -> Markup {
+pub fn facts<'a>(rows: impl Iterator<Item = &'a Vec<String>>) -> Markup {
     html! { dl.facts { @for row in rows { dt { (cell(row, 0)) } dd { (linked(cell(row, 1))) } } } }
 }
 
 /// A code block. `language` is its name in Markdown.
-pub(super) fn code_block(language: &str, source: &str) -> Markup {
+pub fn code_block(language: &str, source: &str) -> Markup {
     html! { div.code { pre tabindex="0" { code { (highlight(language, source)) } } } }
 }
 
@@ -137,7 +136,7 @@ fn limits(table: &Table) -> Markup {
 }
 
 /// A table of figures, one a row. Without any, there is no table.
-pub(super) fn measured<'a>(figures: impl Iterator<Item = &'a Figure>) -> Markup {
+pub fn measured<'a>(figures: impl Iterator<Item = &'a Figure>) -> Markup {
     let row = |Figure { name, unit, samples, .. }: &Figure| {
         let numbers = match Summary::of(samples) {
             None => ["unknown", "unknown", "unknown", "0"].map(str::to_owned),
@@ -147,7 +146,7 @@ pub(super) fn measured<'a>(figures: impl Iterator<Item = &'a Figure>) -> Markup 
         };
         [name.clone(), (*unit).to_owned()].into_iter().chain(numbers).collect()
     };
-    let columns = ["metric", "unit", "median", "min", "max", "samples"];
-    let table = Table::new("Measurements", &columns, figures.map(row).collect());
+    let columns = ["metric", "unit", "median", "min", "max", "samples"].map(|it| (it, it));
+    let table = Table::new("measurements", "Measurements", &columns, figures.map(row).collect());
     html! { @if !table.rows.is_empty() { (render_table(&table)) } }
 }

@@ -2,21 +2,28 @@
 
 use super::*;
 use crate::{
-    CheckResult, Table,
+    CheckResult, Claim, Part, Report, ServerVersion,
     picture::Group,
-    timeline::{Lane, Shade, Span},
+    timeline::{Lane, Meaning, Shade, Span},
 };
-use locklab_shop::backends::version::ServerVersion;
 
 fn report() -> Report {
-    let mut part = Part::new("a <part> & more");
+    let mut part = Part::new("test", "a <part> & more");
     part.record_outcome("none", Some(LockOutcome::Oversold));
-    part.check("it holds", "so it was", true);
-    part.unknown("it lasts", "no test </script><script>alert(1)</script> looked");
-    part.measure("how long", "ms", vec![1.25, 2.0, 900.0]);
+    part.check(Claim::new("test", "it holds"), "so it was", true);
+    part.unknown(
+        Claim::new("test", "it lasts"),
+        "no test </script><script>alert(1)</script> looked",
+    );
+    part.measure("test", "how long", "ms", vec![1.25, 2.0, 900.0]);
     let groups = vec![Group::new("safe", vec![4.0, 5.0])];
     part.pictures.push(Picture::bars("how <long>", "ms", groups));
-    part.table("a table", &["lock", "ms"], vec![vec!["safe".to_owned(), "<1".to_owned()]]);
+    part.table(
+        "test",
+        "a table",
+        &[("lock", "lock"), ("ms", "ms")],
+        vec![vec!["safe".to_owned(), "<1".to_owned()]],
+    );
     let server = ServerVersion { backend: "redis", version: "Redis 7.0.15".to_owned() };
     let parts = vec![part];
     let servers = vec![server];
@@ -41,7 +48,6 @@ fn a_page_says_everything() {
         "<title>how &lt;long&gt;</title>",
         "prefers-color-scheme: dark",
         // An oversell is red, even if it was expected. A failed check is not.
-        "<h2><span class=\"wrong\">Oversold:</span> no lock</h2>",
         "<span class=\"pill wrong\">no lock: oversold</span>",
         "<span class=\"pill not-passed\">1 of 2",
     ] {
@@ -73,18 +79,6 @@ fn only_checks_of_user_code_pass_or_are_red() {
     }
 }
 
-#[test]
-fn a_schedule_shows_statements_as_they_were_sent() {
-    let steps = [["SELECT `a` < 1 -> (<b>)", ""], ["-- paused", ""], ["", "COMMIT"]];
-    let part = Part { tables: vec![crate::schedule::tests::table(&steps)], ..Part::new("race") };
-    let page = page(&Report { parts: vec![part], ..Report::new("check-app") });
-    let rows = "<tr><td>SELECT `a` &lt; 1 <b>-&gt; (&lt;b&gt;)</b></td><td></td></tr>\
-        <tr><td class=\"remark\">-- paused</td><td></td></tr>\
-        <tr><td></td><td>COMMIT</td></tr>";
-    let (before, _) = page.split_once(rows).expect(&page);
-    assert_eq!(before.matches("<details").count(), before.matches("</details>").count());
-}
-
 fn rows<const N: usize>(rows: &[[&str; N]]) -> Vec<Vec<String>> {
     rows.iter().map(|row| row.map(str::to_owned).to_vec()).collect()
 }
@@ -98,10 +92,10 @@ fn assert_in_order(page: &str, texts: &[&str]) {
 
 #[test]
 fn a_check_shows_its_verdict_and_command_then_its_failures() {
-    let mut part = Part::new("Mistakes");
-    part.check("held: it excludes", "2 schedules", true);
-    part.check("race: it is atomic", "both entered. Fix: Use `SET NX`.", false);
-    part.table("Commands and events", &["event"], rows(&[["SET `a` <b>"]]));
+    let mut part = Part::new("mistakes", "Mistakes");
+    part.check(Claim::named("held", "it excludes"), "2 schedules", true);
+    part.fail(Claim::named("race", "it is atomic"), "both entered.", "Use `SET NX`.");
+    part.table("events", "Commands and events", &[("event", "event")], rows(&[["SET `a` <b>"]]));
     part.evidence.push(serde_json::json!({ "command": "run '`<i>`'" }));
     let answer = Some("Found 1 mistake: `race`. Searched 3 schedules.".to_owned());
     let page = page(&Report { answer, parts: vec![part], ..Report::new("check") });
@@ -119,56 +113,12 @@ fn a_check_shows_its_verdict_and_command_then_its_failures() {
     assert_in_order(&page, &expected);
 }
 
-#[test]
-fn advice_has_a_code_block_and_says_each_reason_once() {
-    let mut advice = Part::new("Recommendation");
-    advice.table("Code", &["sql"], rows(&[["BEGIN;"], ["  a < b"]]));
-    advice.table("Limits and risks", &["topic", "advice"], rows(&[["More", "docs/charging.md"]]));
-    let mut ruled_out = Part::new("Strategies that do not fit");
-    let reasons = rows(&[["safe", "it expires"], ["none", "it races"], ["etcd", "it expires"]]);
-    ruled_out.table("Reasons", &["strategy", "why it does not fit"], reasons);
-    let page = page(&Report { parts: vec![advice, ruled_out], ..Report::new("advise") });
-    let expected = [
-        "<code><span class=\"hl-keyword\">BEGIN</span>;\n  a &lt; b</code></pre>",
-        "title=\"docs/charging.md\">Read the guide",
-        "<details class=\"fold\"><summary>Strategies that do not fit",
-        "safe</code>, <code class=\"strategy\">etcd",
-    ];
-    assert_in_order(&page, &expected);
-    assert_eq!(page.matches("<td>it expires</td>").count(), 1, "{page}");
-    assert!(!page.contains("no checks were run"), "{page}");
-}
-
-#[test]
-fn a_comparison_draws_unsafe_strategies_apart() {
-    let mut expired = Part { is_detail: true, ..Part::new("safe: 8 clients") };
-    expired.record_outcome("safe", Some(LockOutcome::Oversold));
-    let best = [["mutex", "–", "400", "1"], ["safe", "–", "200", "1"], ["atomic", "–", "100", "1"]];
-    let tables = vec![Table::new("Throughput with the best retry policy", &[""; 4], rows(&best))];
-    let groups = ["atomic", "naive, retry=fixed"].map(|name| Group::new(name, vec![1.0]));
-    let pictures = vec![Picture::bars("Throughput", "units/s", groups.into())];
-    let comparison = Part { tables, pictures, ..Part::new("Comparison of 3 strategies") };
-    let page = page(&Report { parts: vec![expired, comparison], ..Report::new("compare") });
-    let expected = [
-        "<h2>Comparison of 3 strategies</h2>",
-        ">atomic<",
-        "width: 25.0%",
-        "<tbody class=\"unsafe\">",
-        ">mutex<",
-        ">safe</code> <span class=\"pill wrong\">oversold",
-        "<details",
-        ">atomic</text>",
-        ">naive, retry=fixed (unsafe)</text>",
-    ];
-    assert_in_order(&page, &expected);
-}
-
 /// Timelines have a text alternative. Two buyers may arrive within a few µs.
 #[test]
 fn a_page_tells_timelines_in_words() {
     let span = Span { from_ns: 3_004_000, until_ns: 9_000_000, shade: Shade::Primary };
-    let lane = Lane { name: "redis 1".to_owned(), spans: vec![span], marks: Vec::new() };
-    let legend = vec![(Shade::Primary, "takes the writes")];
+    let lane = Lane::new("redis 1", vec![span], Vec::new());
+    let legend = vec![(Shade::Primary, Meaning::label("takes the writes"))];
     let lanes = vec![lane];
     let timeline = Timeline { until_ns: 9_000_000, legend, lanes, ..Timeline::default() };
     let page = card(&Picture::Timeline(timeline)).into_string();

@@ -40,7 +40,7 @@ fn render_word(word: &str) -> Markup {
 }
 
 /// Whether a text is the path of a page of the manual, with an optional anchor.
-pub(super) fn is_guide(text: &str) -> bool {
+pub fn is_guide(text: &str) -> bool {
     let is_name = |it: &str| it.chars().all(|c| c.is_ascii_alphanumeric() || c == '-');
     let (path, anchor) = text.split_once('#').unwrap_or((text, ""));
     let page = path.strip_prefix("docs/").and_then(|it| it.strip_suffix(".md"));
@@ -48,7 +48,7 @@ pub(super) fn is_guide(text: &str) -> bool {
 }
 
 /// Renders names of strategies, which are separated by commas.
-pub(super) fn strategies(names: &str) -> Markup {
+pub fn strategies(names: &str) -> Markup {
     html! {
         @for (number, name) in names.split(", ").enumerate() {
             @if number > 0 { ", " }

@@ -5,20 +5,18 @@ use maud::{Markup, html};
 use super::{
     checks::class,
     colour,
-    race::is_single_strategy,
     tables::code_block,
     text::{first_sentence, linked},
 };
 use crate::{CheckResult, Headline, Report, sentence::capitalized, subject::Subject};
 
-pub(super) fn card(report: &Report) -> Markup {
+/// The card of a report with these headlines.
+pub fn card(report: &Report, headlines: &[Headline]) -> Markup {
     let subject = report.subject();
     let result = report.result();
-    // The cards of a race show the outcomes.
-    let has_cards = report.parts.iter().any(|part| !part.is_detail && is_single_strategy(part));
-    let headlines = if has_cards { Vec::new() } else { report.headlines() };
+
     let (heading, others) = match (&report.answer, headlines.split_first()) {
-        (Some(text), _) => (answer(text), &headlines[..]),
+        (Some(text), _) => (answer(text), headlines),
         (None, Some((Headline { outcome, first, rest }, others))) => {
             let first = linked(&capitalized(first));
             (
@@ -26,7 +24,7 @@ pub(super) fn card(report: &Report) -> Markup {
                 others,
             )
         }
-        (None, None) => (html! { h2 { (capitalized(&report.passed())) } }, &headlines[..]),
+        (None, None) => (html! { h2 { (capitalized(&report.passed())) } }, headlines),
     };
     html! {
         section.panel.answer-card aria-label="Result" {
@@ -53,13 +51,13 @@ pub(super) fn card(report: &Report) -> Markup {
 }
 
 /// An answer's first sentence as a heading, and the others below it.
-pub(super) fn answer(text: &str) -> Markup {
+pub fn answer(text: &str) -> Markup {
     let (first, rest) = first_sentence(text);
     html! { h2 { (linked(first)) } @if !rest.is_empty() { p { (linked(rest)) } } }
 }
 
 /// A shell command with a label.
-pub(super) fn command(label: &str, line: &str) -> Markup {
+pub fn command(label: &str, line: &str) -> Markup {
     html! { div.command { h3 { (label) } (code_block("sh", line)) } }
 }
 

@@ -7,7 +7,7 @@ use super::{
     scale::{self, Axis, LABELS, Scale},
     shapes::{INK, PLAIN, SIZE, WIDTH, bar, fit, line, picture, placeholder, text, width},
 };
-use crate::{picture::Groups, safety_result::is_unsafe, summary::Summary};
+use crate::{picture::Groups, summary::Summary};
 
 /// The height of a group, in pixels.
 const ROW: i32 = 26;
@@ -25,8 +25,7 @@ pub fn draw(groups: &Groups) -> Markup {
     let rows = drawn.iter().map(|group| {
         let summary = Summary::of(&group.samples);
         let value = summary.map_or_else(|| "no samples".to_owned(), |summary| summary.words(""));
-        let (suffix, colour) =
-            if is_unsafe(&group.name) { (" (unsafe)", UNSAFE_BAR) } else { ("", BAR) };
+        let (suffix, colour) = if group.is_unsafe { (" (unsafe)", UNSAFE_BAR) } else { ("", BAR) };
         (fit(&group.name, SIZE, NAMES_MAX) + suffix, summary, value, colour)
     });
     let rows: Vec<(String, Option<Summary>, String, &str)> = rows.collect();

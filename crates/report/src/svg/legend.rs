@@ -3,8 +3,7 @@
 use maud::{Markup, html};
 
 use super::shapes::{FAINT, Font, PLAIN, Point, SIZE, line, text, width, wrapped};
-use crate::plural::counted;
-use locklab_shop::strategy::StrategyId;
+use crate::{picture::LineStyle, plural::counted};
 
 /// The height of a row, in pixels.
 const ROW: i32 = 20;
@@ -27,11 +26,6 @@ const DASHES: [Option<&str>; 3] = [None, Some("8 5"), Some("2 4")];
 /// The number of distinct line styles.
 pub const STROKES: usize = COLOURS.len() * DASHES.len();
 
-/// The colour of a strategy, on pages and dashboards.
-pub fn colour_of(strategy: StrategyId) -> &'static str {
-    strategy.definition().colour
-}
-
 /// How a line is drawn.
 #[derive(Debug, Clone, Copy)]
 pub struct Stroke {
@@ -40,17 +34,12 @@ pub struct Stroke {
 }
 
 impl Stroke {
-    /// The strategy's style if the line is named after one, otherwise a style chosen by `number`.
-    pub fn new(number: usize, name: &str) -> Self {
-        match name.parse::<StrategyId>() {
-            Ok(id) => {
-                Self { colour: id.definition().colour, dashes: DASHES[id.index() % DASHES.len()] }
-            }
-            Err(_) => Self {
-                colour: COLOURS[number % COLOURS.len()],
-                dashes: DASHES[(number / COLOURS.len()) % DASHES.len()],
-            },
-        }
+    /// The given style, or else one that `number` selects.
+    pub fn new(number: usize, style: Option<LineStyle>) -> Self {
+        let numbered =
+            LineStyle { colour: COLOURS[number % COLOURS.len()], pattern: number / COLOURS.len() };
+        let LineStyle { colour, pattern } = style.unwrap_or(numbered);
+        Self { colour, dashes: DASHES[pattern % DASHES.len()] }
     }
 
     /// Draws the line through these points.

@@ -74,7 +74,7 @@ pub fn distribution(groups: &Groups) -> Markup {
     let Some(span) = scale::span(samples) else { return placeholder(&groups.title) };
     let chart = Chart::new((WIDTH, HEIGHT), Scale::of(span), Scale::parts());
     let range = &chart.x.scale.range;
-    let strokes = drawn.iter().enumerate().map(|(number, group)| Stroke::new(number, &group.name));
+    let strokes = drawn.iter().enumerate().map(|(number, group)| Stroke::new(number, group.style));
     let names = drawn.iter().zip(strokes.clone()).map(|(group, stroke)| {
         let count = counted(sorted(&group.samples).len() as u64, "sample", "samples");
         (stroke, format!("{} ({count})", group.name))
@@ -121,8 +121,8 @@ pub fn lines(lines: &Curves) -> Markup {
     draw_lines(lines, (WIDTH, HEIGHT), Scale::from_zero)
 }
 
-/// Like [`lines`], at this width. Latencies under overload are far apart, so the vertical axis may
-/// be logarithmic.
+/// Draws one quantity against another, at this width. Latencies under overload are far apart, so
+/// the vertical axis may be logarithmic.
 pub fn sweep(lines: &Curves, across: i32) -> Markup {
     draw_lines(lines, (across, SWEEP_HEIGHT), Scale::of)
 }
@@ -135,7 +135,7 @@ fn draw_lines(lines: &Curves, size: Point, vertical: fn((f64, f64)) -> Scale) ->
     let (Some(across), Some(up)) = spans else { return placeholder(&lines.title) };
     let across = if lines.in_ratios { Scale::of(across) } else { Scale::from_zero(across) };
     let chart = Chart::new(size, across, vertical(up));
-    let strokes = drawn.iter().enumerate().map(|(number, line)| Stroke::new(number, &line.name));
+    let strokes = drawn.iter().enumerate().map(|(number, line)| Stroke::new(number, line.style));
     let names = strokes.clone().zip(drawn.iter().map(|line| line.name.clone()));
     let others = legend::others(lines.lines.len() - drawn.len(), "more line", "more lines");
     let (legend, height) = legend::lines(names, others, size);
@@ -213,7 +213,7 @@ fn draw_time_series(
         x: Axis { scale: Scale::exactly(-seconds..0.0), pixels: (left, right) },
         y: Axis { scale, pixels: (bottom, 18) },
     };
-    let names = lines.iter().map(|(at, line)| (stroke_of(*at, &line.name), line.name.clone()));
+    let names = lines.iter().map(|(at, line)| (Stroke::new(*at, line.style), line.name.clone()));
     let (legend, height) = legend::lines(names, None, (across, SMALL_HEIGHT));
     let ends = |value: f64| chart.places(&[(-seconds, value), (0.0, value)]);
     let label = Font { colour: FAINT, ..PLAIN };
@@ -240,7 +240,7 @@ fn draw_time_series(
             (text(&caption, (left + 2, y), "start", &label))
         }
         @for (at, line) in lines {
-            @let stroke = stroke_of(*at, &line.name);
+            @let stroke = Stroke::new(*at, line.style);
             @for run in line.points.split(|(_, value)| !value.is_finite()) {
                 @let places = chart.places(&visible(run, *seconds));
                 @if let (Some(&(first, _)), Some(&(last, _))) = (places.first(), places.last()) {
@@ -253,23 +253,6 @@ fn draw_time_series(
         (legend)
     };
     picture(title, (across, height), None, &shapes)
-}
-
-/// The style of a line in a time series. Outcomes have the hues of the Grafana dashboards, with the
-/// palest darkened for a white page. The outcome `fenced` has the colour of that strategy.
-fn stroke_of(number: usize, name: &str) -> Stroke {
-    let mut solid = Stroke::new(0, "");
-    solid.colour = match name {
-        "sold" => "#209939",
-        "sold_out" => "#8a9c97",
-        "busy" => "#bdb300",
-        "lost" => "#9442f0",
-        "conflict" => "#35c1f2",
-        "unavailable" => "#a44449",
-        "error" => "#ff4535",
-        _ => return Stroke::new(number, name),
-    };
-    solid
 }
 
 /// At most five ticks, with their unit. A series of whole numbers gets no fractional ticks.
@@ -340,14 +323,14 @@ mod tests {
     fn points_with_the_same_x_are_one_dot_with_a_whisker() {
         let chart = Chart::new((224, 164), Scale::exactly(0.0..100.0), Scale::exactly(0.0..100.0));
         let points = [(0.0, 10.0), (50.0, 20.0), (50.0, 30.0), (50.0, 90.0)];
-        let svg = curve(&chart, &points, Stroke::new(0, "")).into_string();
+        let svg = curve(&chart, &points, Stroke::new(0, None)).into_string();
         assert_eq!([svg.matches("<circle").count(), svg.matches("<polyline").count()], [2, 2]);
         assert!(svg.contains("\"94,104 144,84\"") && svg.contains("144,94 144,24"), "{svg}");
     }
 
     #[test]
     fn steps_go_up_from_nothing_to_all() {
-        let group = |samples: Vec<f64>| Group { name: "g".to_owned(), samples };
+        let group = |samples: Vec<f64>| Group::new("g", samples);
         let range = 0.0..10.0;
         assert!(cumulative(&group(vec![]), &range).is_empty());
         let one = cumulative(&group(vec![4.0]), &range);

@@ -7,11 +7,11 @@ use super::{
 use crate::{
     Timeline,
     picture::{Curve, Curves, Group, Groups},
-    timeline::{Lane, Mark, Shade, Span},
+    timeline::{Lane, Mark, Meaning, Shade, Span},
 };
 
 fn groups(samples: Vec<Vec<f64>>) -> Groups {
-    let group = |(number, samples)| Group { name: format!("group <{number}>"), samples };
+    let group = |(number, samples)| Group::new(&format!("group <{number}>"), samples);
     let groups = samples.into_iter().enumerate().map(group).collect();
     Groups { title: "how long & \"why\"".to_owned(), unit: "ms", groups }
 }
@@ -58,7 +58,7 @@ fn any_samples_render() {
             let down = samples.iter().rev();
             up.copied().zip(down.copied()).collect()
         };
-        let lines = samples.iter().map(|it| Curve { name: "a line".to_owned(), points: pairs(it) });
+        let lines = samples.iter().map(|it| Curve::new("a line", pairs(it)));
         let lines = lines.collect();
         let title = "one against the other".to_owned();
         let curves = Curves { title, x: "buyers", in_ratios: true, y: "ms", lines };
@@ -83,22 +83,29 @@ fn omitted_groups_are_noted() {
 fn timeline(lanes: usize, marks: &[(u64, char)]) -> Timeline {
     let span = |from_ns, until_ns, shade| Span { from_ns, until_ns, shade };
     let mark = |&(at_ns, letter): &(u64, char)| Mark { at_ns, letter };
-    let lane = |number| Lane {
-        name: format!("buyer {number}"),
-        spans: vec![
-            span(0, 1_000, Shade::Granted),
-            span(1_000, 1_500, Shade::Believed),
-            span(0, u64::MAX, Shade::Overlap),
-        ],
-        marks: marks.iter().map(mark).collect(),
+    let lane = |number| {
+        Lane::new(
+            format!("buyer {number}"),
+            vec![
+                span(0, 1_000, Shade::Granted),
+                span(1_000, 1_500, Shade::Believed),
+                span(0, u64::MAX, Shade::Overlap),
+            ],
+            marks.iter().map(mark).collect(),
+        )
     };
     Timeline {
         title: "who had it".to_owned(),
         from_ns: 100,
         until_ns: 2_000,
-        legend: vec![(Shade::Granted, "granted")],
-        letters: vec![('X', "oversold"), ('T', "ttl"), ('W', "sold")],
+        legend: vec![(Shade::Granted, Meaning::label("granted"))],
+        letters: vec![
+            ('X', Meaning::label("oversold")),
+            ('T', Meaning::label("ttl")),
+            ('W', Meaning::label("sold")),
+        ],
         lanes: (0..lanes).map(lane).collect(),
+        ..Timeline::default()
     }
 }
 
@@ -145,7 +152,7 @@ fn a_pause_is_one_span() {
 fn narrow_timeline_keeps_its_legend() {
     let meaning = "resumes, finishes the rest of its work, and then writes the stock";
     let mut timeline = timeline(2, &[(1_050, 'C')]);
-    timeline.letters.push(('C', meaning));
+    timeline.letters.push(('C', Meaning::label(meaning)));
     let svg = narrow(&timeline, 330).into_string();
     let document = roxmltree::Document::parse(&svg).unwrap();
     let texts = document.descendants().filter(|it| it.tag_name().name() == "text");

@@ -77,8 +77,8 @@ pub fn draw(timeline: &Timeline, across: i32) -> Markup {
 
 /// The legend, and the height of the picture with it.
 fn explain(timeline: &Timeline, unexplained: &BTreeSet<Symbol>, place: Point) -> (Markup, i32) {
-    let shades = timeline.legend.iter().map(|(shade, text)| (Symbol::Shade(*shade), *text));
-    let letters = timeline.letters.iter().map(|(letter, text)| (Symbol::Letter(*letter), *text));
+    let shades = timeline.legend.iter().map(|(shade, it)| (Symbol::Shade(*shade), it.label));
+    let letters = timeline.letters.iter().map(|(letter, it)| (Symbol::Letter(*letter), it.label));
     let entries = shades.chain(letters).filter(|(symbol, _)| unexplained.contains(symbol));
     let entries = entries.map(|(symbol, text)| (Some(symbol), text.to_owned()));
     let all = timeline.lanes.len();

@@ -7,20 +7,34 @@ use anstyle::Style;
 
 use super::{style, write_part};
 use crate::{
-    Check, CheckResult, Part, Picture, Report, ids::Ids, sentence::capitalized, subject::Subject,
+    Check, CheckResult, Part, Picture, Report, sentence::capitalized, subject::Subject,
     word_wrap::wrap,
 };
 
-pub(super) fn write(f: &mut fmt::Formatter<'_>, report: &Report, quiet: bool) -> fmt::Result {
+/// The report of `locklab check` as text. It takes a width, as [`Text`](super::Text) does.
+#[derive(Debug, Clone, Copy)]
+pub struct CheckText<'a> {
+    /// The report.
+    pub report: &'a Report,
+    /// Whether only the results that affect the exit code are written.
+    pub quiet: bool,
+}
+
+impl Display for CheckText<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write(f, self.report, self.quiet)
+    }
+}
+
+fn write(f: &mut fmt::Formatter<'_>, report: &Report, quiet: bool) -> fmt::Result {
     let bold = Style::new().bold();
     write!(f, "{bold}")?;
     wrap(f, 0, &report.answer.clone().unwrap_or_else(|| report.passed()))?;
     write!(f, "{bold:#}")?;
 
-    let ids = Ids::of(report.scenario);
     let position = |check: &Check| {
-        let id = format!("failure.{}", trial(check));
-        report.parts.iter().position(|part| ids.part(&part.title).is_some_and(|it| it == id))
+        let id = format!("failure.{}", check.claim.id.as_str());
+        report.parts.iter().position(|part| part.id.as_str() == id)
     };
     let with_result = |result| report.checks().filter(move |check| check.result == result);
     // The parts are in the order in which to fix the mistakes.
@@ -59,21 +73,18 @@ pub(super) fn write(f: &mut fmt::Formatter<'_>, report: &Report, quiet: bool) ->
     wrap(f, 0, &format!("locklab {}{servers}", report.version))
 }
 
-fn trial(check: &Check) -> &str {
-    check.claim.split_once(": ").map_or(&check.claim, |(trial, _)| trial)
-}
-
 /// Says what happened, and not the claim that it refutes.
 fn write_finding(f: &mut fmt::Formatter<'_>, check: &Check) -> fmt::Result {
     let style = style(check.result, Subject::UserCode);
+    let trial = check.claim.label.as_ref().unwrap_or(&check.claim.text);
     writeln!(f)?;
     write!(f, "{style}")?;
-    wrap(f, 0, &format!("{}: {}", capitalized(check.result.words()), trial(check)))?;
+    wrap(f, 0, &format!("{}: {trial}", capitalized(check.result.words())))?;
     write!(f, "{style:#}")?;
-    let (seen, fix) = check.seen.rsplit_once(" Fix: ").unwrap_or((&check.seen, ""));
+
     write!(f, "  ")?;
-    wrap(f, 2, &capitalized(seen))?;
-    if !fix.is_empty() {
+    wrap(f, 2, &capitalized(&check.seen))?;
+    if let Some(fix) = &check.fix {
         write!(f, "  ")?;
         wrap(f, 2, &format!("Fix: {fix}"))?;
     }

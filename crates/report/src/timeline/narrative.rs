@@ -1,51 +1,7 @@
 //! Describes a timeline as a chronological event log.
 
-use super::{ITEM, Lane, Mark, Shade, Timeline};
-use crate::sentence::sentence;
-use locklab_shop::mistake::Mistake;
-
-/// How a timeline shows the moment at which a purchase misuses its lock.
-pub(super) struct MistakeMark {
-    pub mistake: Mistake,
-    pub letter: char,
-    /// For the chart and its legend.
-    pub label: &'static str,
-    /// For the event log.
-    predicate: &'static str,
-}
-
-pub(super) static MISTAKE_MARKS: [MistakeMark; 5] = [
-    MistakeMark {
-        mistake: Mistake::FailOpen,
-        letter: 'O',
-        label: "skips the lock",
-        predicate: "fails to acquire the lock, but continues",
-    },
-    MistakeMark {
-        mistake: Mistake::ReadBeforeLock,
-        letter: 'L',
-        label: "locks after reading",
-        predicate: "keeps its earlier read, and acquires the lock",
-    },
-    MistakeMark {
-        mistake: Mistake::EarlyRelease,
-        letter: 'U',
-        label: "unlocks early",
-        predicate: "has not written yet, but releases the lock",
-    },
-    MistakeMark {
-        mistake: Mistake::WrongKey,
-        letter: 'B',
-        label: "locks the buyer",
-        predicate: "acquires its own lock instead of the product's lock",
-    },
-    MistakeMark {
-        mistake: Mistake::GetThenSet,
-        letter: 'G',
-        label: "SET without NX",
-        predicate: "saw a free lock with GET, and now sets the lock",
-    },
-];
+use super::{Lane, Mark, Meaning, Shade, Timeline, meaning::LogEntry};
+use crate::sentence::sentence_keeping;
 
 impl Timeline {
     /// The events of all lanes in chronological order: nanoseconds since the start of the timeline,
@@ -59,42 +15,34 @@ impl Timeline {
                 // This lane has no lease: it is a server, a fault or an atomic sale.
                 moments.extend(lane.spans.iter().filter_map(|span| {
                     let (_, meaning) = self.legend.iter().find(|(it, _)| *it == span.shade)?;
-                    Some((span.from_ns, event(&lane.name, meaning)))
+                    Some((span.from_ns, self.event(lane, *meaning)?))
                 }));
             }
-            let (name, item) = split(&lane.name);
-            let who = noun_phrase(name);
-            let on = item_phrase("on", item);
-            let of = item_phrase("of", item);
             moments.extend(begins.map(|span| {
                 let mut granted = lane.spans.iter().filter(|other| other.shade == Shade::Granted);
                 let has_lock = granted.any(|other| other.from_ns == span.from_ns);
                 let mut marks = lane.marks.iter().filter(|mark| mark.at_ns == span.from_ns);
                 let what = match marks.find_map(|mark| self.mistake(mark)) {
-                    Some(mistake) => mistake.predicate,
+                    Some(predicate) => predicate,
                     None if has_lock => "acquires the lock",
                     None => "starts its purchase without a lock",
                 };
-                let others = self.concurrent_holders(number, span.from_ns);
-                let others = match others {
+                let others = match self.concurrent_holders(number, span.from_ns) {
                     0 => String::new(),
                     1 => " while another purchase is still running".to_owned(),
                     many => format!(" while {many} other purchases are still running"),
                 };
-                (span.from_ns, sentence(&format!("{who} {what}{on}{others}")))
-            }));
-            let reads = lane.marks.iter().filter(|mark| mark.letter.is_ascii_digit());
-            moments.extend(reads.map(|mark| {
-                let units = if mark.letter == '1' { "unit" } else { "units" };
-                (mark.at_ns, sentence(&format!("{who} sees {} {units}{of} in stock", mark.letter)))
+                (span.from_ns, self.sentence(lane, &format!("{{who}} {what}{{on}}{others}")))
             }));
             moments.extend(lane.marks.iter().filter_map(|mark| {
-                if mark.letter.is_ascii_digit() || self.mistake(mark).is_some() {
-                    return None;
-                }
-                let (_, meaning) =
-                    self.letters.iter().find(|(letter, _)| *letter == mark.letter)?;
-                Some((mark.at_ns, event(&lane.name, meaning)))
+                let text = match mark.letter {
+                    '1' => self.sentence(lane, "{who} sees 1 unit{of} in stock"),
+                    units @ '0'..='9' => {
+                        self.sentence(lane, &format!("{{who}} sees {units} units{{of}} in stock"))
+                    }
+                    _ => self.event(lane, self.meaning(mark)?)?,
+                };
+                Some((mark.at_ns, text))
             }));
         }
         moments.sort();
@@ -104,36 +52,52 @@ impl Timeline {
         moments
     }
 
-    /// The mistake that a mark stands for. Other timelines may use its letter for something else.
-    fn mistake(&self, mark: &Mark) -> Option<&'static MistakeMark> {
-        let mistake = MISTAKE_MARKS.iter().find(|it| it.letter == mark.letter)?;
-        self.letters.contains(&(mistake.letter, mistake.label)).then_some(mistake)
+    fn meaning(&self, mark: &Mark) -> Option<Meaning> {
+        self.letters.iter().find(|(letter, _)| *letter == mark.letter).map(|(_, meaning)| *meaning)
+    }
+
+    /// What a purchase does in place of acquiring its lock, if the mark stands for a mistake.
+    fn mistake(&self, mark: &Mark) -> Option<&'static str> {
+        match self.meaning(mark)?.log_entry {
+            LogEntry::Mistake(predicate) => Some(predicate),
+            _ => None,
+        }
+    }
+
+    /// `None` for a mistake, which is part of the sentence about its span.
+    fn event(&self, lane: &Lane, meaning: Meaning) -> Option<String> {
+        match meaning.log_entry {
+            LogEntry::Label => Some(format!("{}: {meaning}", lane.name)),
+            LogEntry::Event(template) => Some(self.sentence(lane, template)),
+            LogEntry::Mistake(_) => None,
+        }
+    }
+
+    /// Fills in the placeholders of [`Meaning::event`].
+    fn sentence(&self, lane: &Lane, template: &str) -> String {
+        let who = noun_phrase(lane.cart_line.as_ref().map_or(&lane.name, |line| &line.buyer));
+        let item = |preposition: &str| {
+            lane.item().map(|item| format!(" {preposition} item {item}")).unwrap_or_default()
+        };
+        let text = template.replace("{on}", &item("on")).replace("{of}", &item("of"));
+        sentence_keeping(&self.identifiers, &text.replace("{who}", &who))
     }
 
     /// How many other lanes of the same item hold the lock at an instant, only believe to hold it,
     /// or work without one.
     fn concurrent_holders(&self, lane: usize, at_ns: u64) -> usize {
-        let (_, item) = split(&self.lanes[lane].name);
+        let item = self.lanes[lane].item();
         let is_at_work = |other: &Lane| {
             let mut spans = other.spans.iter().filter(|span| span.shade == Shade::Believed);
             spans.any(|span| span.from_ns <= at_ns && at_ns < span.until_ns)
         };
         let others = self.lanes.iter().enumerate().filter(|(number, _)| *number != lane);
-        others.filter(|(_, other)| split(&other.name).1 == item && is_at_work(other)).count()
+        others.filter(|(_, other)| other.item() == item && is_at_work(other)).count()
     }
 }
 
-/// Splits the name of a lane into its buyer and, for a cart, its item.
-fn split(lane: &str) -> (&str, Option<&str>) {
-    lane.split_once(ITEM).map_or((lane, None), |(name, item)| (name, Some(item)))
-}
-
-/// Names an item after a preposition, as in " on item A". Empty if there is no item.
-fn item_phrase(preposition: &str, item: Option<&str>) -> String {
-    item.map(|item| format!(" {preposition} item {item}")).unwrap_or_default()
-}
-
 /// A name as a sentence uses it: "buyer 1", "the next buyer" or "order 3f2a9c01…".
+#[must_use]
 pub fn noun_phrase(name: &str) -> String {
     if name.ends_with('…') {
         format!("order {name}")
@@ -144,31 +108,6 @@ pub fn noun_phrase(name: &str) -> String {
     }
 }
 
-/// Describes an event as a sentence, given its label in the legend. An unknown label is quoted.
-fn event(lane: &str, label: &str) -> String {
-    let (name, item) = split(lane);
-    let who = noun_phrase(name);
-    let on = item_phrase("on", item);
-    let of = item_phrase("of", item);
-    sentence(&match label {
-        "waiting" => format!("{who} starts waiting for the lock{on}"),
-        "TTL expires" => format!("{who}'s lock{on} expires"),
-        "sold" => format!("{who} completes its purchase{of}"),
-        "oversold" => format!("{who} completes its purchase{of} and oversells the product"),
-        "write rejected" => format!("the data store rejects the stale write from {who}"),
-        "atomic operation" => format!("{who} sends its purchase{of} to the data store"),
-        "holds the row lock" => format!("{who} acquires the row lock{on}"),
-        "killed" | "paused" | "partitioned" | "selling" => format!("{who} is {label}"),
-        "resumes" | "resumed" => format!("{who} resumes"),
-        "gives up" => format!("{who} gives up"),
-        "deletes the lock" | "leaves the lock" => format!("{who} {label} that another buyer holds"),
-        "resigned" => format!("{who} resigns"),
-        "primary" => format!("{who} now accepts writes"),
-        "fault active" => "a fault is injected".to_owned(),
-        _ => return format!("{lane}: {label}"),
-    })
-}
-
 #[cfg(test)]
 mod tests {
     use super::{
@@ -176,17 +115,15 @@ mod tests {
         *,
     };
 
+    const SALE: Meaning = Meaning::event("sold", "{who} completes its purchase{of}");
+
     #[test]
     fn the_second_holder_is_seen_to_come_in() {
         let span = |from_ns, until_ns, shade| Span { from_ns, until_ns, shade };
-        let lane = |name: &str, spans, at_ns| Lane {
-            name: name.to_owned(),
-            spans,
-            marks: vec![Mark { at_ns, letter: SOLD }],
-        };
+        let lane = |name, spans, at_ns| Lane::new(name, spans, vec![Mark { at_ns, letter: SOLD }]);
         let first = vec![span(10, 30, Shade::Believed), span(10, 20, Shade::Granted)];
         let second = vec![span(20, 40, Shade::Believed), span(20, 40, Shade::Granted)];
-        let letters = vec![(SOLD, "sold")];
+        let letters = vec![(SOLD, SALE)];
         let lanes = vec![lane("buyer 1", first, 29), lane("next buyer", second, 39)];
         let timeline = Timeline { from_ns: 10, letters, lanes, ..Timeline::default() };
         let expected = [
@@ -201,8 +138,15 @@ mod tests {
 
     #[test]
     fn events_name_their_buyer_and_item() {
-        assert_eq!(event("buyer 0, item A", "TTL expires"), "Buyer 0's lock on item A expires.");
-        assert_eq!(event("3f2a9c01…", "sold"), "Order 3f2a9c01… completes its purchase.");
-        assert_eq!(event("redis 1", "restarts"), "redis 1: restarts");
+        let timeline = Timeline { identifiers: vec!["etcd"], ..Timeline::default() };
+        let lane = |name: &str| Lane::new(name, Vec::new(), Vec::new());
+        for (lane, meaning, expected) in [
+            (lane("buyer 0").for_item("A"), Meaning::EXPIRY, "Buyer 0's lock on item A expires."),
+            (lane("3f2a9c01…"), SALE, "Order 3f2a9c01… completes its purchase."),
+            (lane("etcd 1"), Meaning::KILLED, "etcd 1 is killed."),
+            (lane("redis 1"), Meaning::label("restarts"), "redis 1: restarts"),
+        ] {
+            assert_eq!(timeline.event(&lane, meaning).unwrap(), expected);
+        }
     }
 }

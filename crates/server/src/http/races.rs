@@ -19,8 +19,9 @@ use tokio::{
 use self::{example::Example, params::RaceRequest};
 use locklab_api::response::problem::Problem;
 use locklab_experiments::ProgressHandle;
+use locklab_lab_report::{LabReport, html};
 use locklab_locks::token::OwnerToken;
-use locklab_report::{Report, html, provenance};
+use locklab_report::provenance;
 
 /// How many races are kept.
 pub const RACES_MAX: usize = 50;
@@ -163,7 +164,7 @@ impl Race {
         self.shown.borrow().ended.clone()
     }
 
-    pub async fn end(&self, report: Result<Report, String>) {
+    pub async fn end(&self, report: Result<LabReport, String>) {
         // A report can have pictures and megabytes of records. Writing it must not delay purchases.
         let files = task::spawn_blocking(move || RaceResult::new(report)).await;
         let ended = files.unwrap_or_else(|error| RaceResult::failed(error.to_string()));
@@ -191,16 +192,16 @@ pub struct ReportFiles {
 
 impl RaceResult {
     /// Writes the report in all formats. An error says why there is no report.
-    pub fn new(report: Result<Report, String>) -> Self {
-        let files = report.and_then(|report| {
-            let json = serde_json::to_vec_pretty(&report).map_err(|error| error.to_string())?;
-            let files = ReportFiles { page: html::page(&report).into(), json: json.into() };
-            let outcomes = report.locks().into_iter();
-            let outcomes =
-                outcomes.map(|(outcomes, names)| format!(" {names}: {}.", outcomes.words()));
+    pub fn new(report: Result<LabReport, String>) -> Self {
+        let files = report.and_then(|results| {
+            let json = serde_json::to_vec_pretty(&results).map_err(|error| error.to_string())?;
+            let files = ReportFiles { page: html::page(&results).into(), json: json.into() };
+            let outcomes = results.report.locks().into_iter();
+            let outcomes = outcomes
+                .map(|(outcome, names)| format!(" {}: {}.", names.join(", "), outcome.words()));
             let told = format!("The race has ended.{}", outcomes.collect::<String>());
-            let shown = html::race_summary(&report).into_string();
-            let details = html::race_details(&report).into_string();
+            let shown = html::race_summary(&results).into_string();
+            let details = html::race_details(&results).into_string();
             Ok(Self { shown, details, told, report: Ok(files) })
         });
         files.unwrap_or_else(Self::failed)

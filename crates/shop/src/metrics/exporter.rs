@@ -6,7 +6,6 @@ use metrics::{Counter, Gauge, Histogram, Key, KeyName, Metadata, Recorder, Share
 use metrics_exporter_prometheus::{Matcher, PrometheusBuilder, PrometheusRecorder};
 
 use super::{definitions as def, runtime};
-use crate::measure::revision;
 use locklab_locks::{
     clients::{
         metrics::{BACKEND_REQUEST_DURATION, BackendKind, BackendMetrics},
@@ -15,6 +14,7 @@ use locklab_locks::{
     fault, lease,
     metrics::{Definition, Kind, Registry},
 };
+use locklab_proc::revision;
 
 /// All metrics: those of the server, and those of the locks that it uses.
 pub fn definitions() -> impl Iterator<Item = &'static Definition> {

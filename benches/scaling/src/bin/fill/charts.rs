@@ -1,5 +1,6 @@
 //! Draws the charts of the benchmark page from its tables, as standalone SVG files.
 
+use locklab_lab_report::chart;
 use locklab_report::{
     picture::{Curve, Curves, Picture},
     svg,
@@ -64,7 +65,7 @@ fn connections(page: &str) -> Option<String> {
         let point = (row.parameter?, row.throughput[0]);
         match lines.last_mut() {
             Some(line) if line.name == row.name => line.points.push(point),
-            _ => lines.push(Curve { name: row.name.to_owned(), points: vec![point] }),
+            _ => lines.push(chart::curve(row.name, vec![point])),
         }
     }
     lines.first()?;

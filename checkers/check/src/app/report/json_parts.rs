@@ -1,7 +1,7 @@
 //! The member `parts` of the JSON, whose checks also decide the exit code. Scripts select its items
-//! by the ids of `ids.txt`.
+//! by their ids.
 
-use locklab_report::{Part, counted};
+use locklab_report::{Claim, Part, counted};
 use serde_json::json;
 
 use crate::app::{
@@ -14,14 +14,12 @@ use crate::app::{
     results::{check_result::CheckResult, finding::Finding},
 };
 
-pub(super) const CHECKABLE: &str = "the application can be checked";
-
 pub(super) fn of(check: &CheckResult<'_>, content: &Content) -> Vec<Part> {
     let findings = check.causes().into_iter().map(|cause| cause[0].1).zip(&content.findings);
     let failures: Vec<(&Finding, &FindingContent)> =
         findings.filter(|(it, _)| it.severity == Severity::Failure).collect();
     let project = check.project;
-    let mut verdict = Part::new("Verdict");
+    let mut verdict = Part::new("verdict", "Verdict");
     for (finding, content) in &failures {
         let fix = content.fix.as_ref().filter(|it| it.status != FixStatus::Refuted);
         let fix = fix.map(|it| format!(" {}: {}", it.status, it.text)).unwrap_or_default();
@@ -32,7 +30,7 @@ pub(super) fn of(check: &CheckResult<'_>, content: &Content) -> Vec<Part> {
         );
     }
     match (content.result, &content.reason) {
-        (Conclusion::Inconclusive, Some(reason)) => verdict.unknown(CHECKABLE, reason),
+        (Conclusion::Inconclusive, Some(reason)) => verdict.unknown(checkable(), reason),
         (Conclusion::Pass, _) => add_passes(&mut verdict, project, content),
         _ => {}
     }
@@ -47,8 +45,8 @@ pub(super) fn of(check: &CheckResult<'_>, content: &Content) -> Vec<Part> {
 }
 
 pub(super) fn unchecked(project: &Project, reason: &str, facts: &[Fact]) -> Vec<Part> {
-    let mut verdict = Part::new("Verdict");
-    verdict.unknown(CHECKABLE, reason);
+    let mut verdict = Part::new("verdict", "Verdict");
+    verdict.unknown(checkable(), reason);
     vec![verdict, scope(project, facts)]
 }
 
@@ -78,11 +76,15 @@ fn add_passes(part: &mut Part, project: &Project, content: &Content) {
         part.check(claim(verdict), &schedules, true);
     }
     if part.checks.is_empty() {
-        part.check(CHECKABLE, schedules, true);
+        part.check(checkable(), schedules, true);
     }
 }
 
-fn claim(verdict: Verdict) -> String {
+pub(super) fn checkable() -> Claim {
+    Claim::new("checkable", "the application can be checked")
+}
+
+fn claim(verdict: Verdict) -> Claim {
     let property = match verdict {
         Verdict::Race => "if both succeed, the result is that of a serial run",
         Verdict::Invariant => "no query of --invariant returns a row",
@@ -108,15 +110,17 @@ fn claim(verdict: Verdict) -> String {
         Verdict::PartialLoss => "an operation that reports success has done all of its writes",
         Verdict::Order => "both serial orders leave the same values",
     };
-    format!("{verdict}: {property}")
+    Claim::named(verdict, property)
 }
 
 fn failure(finding: &Finding, content: &FindingContent) -> Part {
     let run = &finding.run;
-    let mut part = Part::new(format!("How {} failed", content.id));
+    let mut part =
+        Part::new(format!("failure.{}", content.id), format!("How {} failed", content.id));
     part.table(
+        "schedule",
         "Schedule",
-        &["A", "B"],
+        &[("a", "A"), ("b", "B")],
         content.schedule.iter().map(|it| cells(it, content)).collect(),
     );
     let opener = run.performed().rfind(|(it, _)| it.pauses_before == 0).map(|(_, step)| step);
@@ -129,20 +133,31 @@ fn failure(finding: &Finding, content: &FindingContent) -> Part {
         let replay = format!("--replay {replay}");
         let rows = [["Opens after", &opener.statement.text], end, ["To run it again", &replay]];
         let rows = rows.iter().map(|row| row.map(str::to_owned).to_vec()).collect();
-        part.table("The window in which the other buyer must run", &["property", "value"], rows);
+        part.table(
+            "window",
+            "The window in which the other buyer must run",
+            &[("property", "property"), ("value", "value")],
+            rows,
+        );
     }
     if !content.differences.is_empty() {
         let rows =
             content.differences.iter().map(|it| vec![it.difference.name.clone(), it.text.clone()]);
         part.table(
+            "differences",
             "Rows that differ from the nearest serial run",
-            &["table", "difference"],
+            &[("table", "table"), ("difference", "difference")],
             rows.collect(),
         );
     }
     if let Some(excerpt) = content.excerpts.first().filter(|_| run.outcome.violation.is_some()) {
         let rows = excerpt.lines.iter().map(|row| vec![excerpt.title.clone(), row.clone()]);
-        part.table("Rows that violate the invariant", &["query", "row"], rows.collect());
+        part.table(
+            "violations",
+            "Rows that violate the invariant",
+            &[("query", "query"), ("row", "row")],
+            rows.collect(),
+        );
     }
     let succeeded: Vec<&str> = run.outcome.succeeded.iter().map(|it| it.letter()).collect();
     part.evidence
@@ -166,8 +181,13 @@ fn cells(line: &Line, content: &FindingContent) -> Vec<String> {
 
 fn scope(project: &Project, facts: &[Fact]) -> Part {
     let rows = facts.iter().map(|it| vec![it.name.to_owned(), it.text.clone()]);
-    let mut part = Part::new("Scope");
-    part.table("What was checked", &["property", "value"], rows.collect());
+    let mut part = Part::new("scope", "Scope");
+    part.table(
+        "scope",
+        "What was checked",
+        &[("property", "property"), ("value", "value")],
+        rows.collect(),
+    );
     let command =
         project.operations().first().map(|it| project.secrets.mask_message(&it.action.display()));
     part.evidence.push(json!({ "command": command.unwrap_or_default() }));

@@ -6,7 +6,7 @@ use crate::app::{
     model::verdict::{Severity, Verdict},
     report::{
         content::{Conclusion, Content, FindingContent, PairContent},
-        json_parts::CHECKABLE,
+        json_parts::checkable,
         terminal,
     },
 };
@@ -17,7 +17,7 @@ pub(super) fn of(content: &Content) -> Vec<Case> {
     let mut cases: Vec<Case> = findings.map(finding).chain(pairs.map(pair)).collect();
     let is_explained = cases.iter().any(|it| it.status == Status::Inconclusive);
     if let Some(reason) = content.reason.as_ref().filter(|_| !is_explained) {
-        cases.push(Case::new(CHECKABLE, Status::Inconclusive, reason));
+        cases.push(Case::new(checkable().text, Status::Inconclusive, reason));
     }
     cases
 }

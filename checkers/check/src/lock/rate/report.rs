@@ -16,7 +16,7 @@ use crate::{
         trial_run::Context,
     },
 };
-use locklab_report::{Part, counted};
+use locklab_report::{Claim, Part, counted};
 
 const TRIALS: [(RateTrial, &str); 6] = [
     (RateTrial::Burst, "a burst stops at the limit"),
@@ -213,7 +213,7 @@ impl Results {
     }
 
     fn checks(&self) -> Part {
-        let mut part = Part::new("Mistakes");
+        let mut part = Part::new("mistakes", "Mistakes");
         for (trial, claim, Finding { verdict, detail, fix, .. }) in self.trials() {
             part.evidence.push(json!({
                 "trial": trial.to_string(),
@@ -224,9 +224,9 @@ impl Results {
                 "schedules_without_result": self.missed(|it| it.trial() == trial).len(),
                 "recovered_after_ms": self.recovered_after(trial).map(|it| it.as_millis() as u64),
             }));
-            let claim = format!("{trial}: {claim}");
+            let claim = Claim::named(trial, claim);
             match fix {
-                Some(fix) => part.check(claim, format!("{detail}. Fix: {fix}"), false),
+                Some(fix) => part.fail(claim, format!("{detail}."), fix),
                 None if verdict == Verdict::NotMeasured => part.unknown(claim, detail),
                 None => part.check(claim, detail, true),
             }
@@ -245,9 +245,7 @@ impl Results {
             ("Gaps", self.gaps(context).join("; ")),
             ("Not checked", NOT_CHECKED.to_owned()),
         ];
-        let rows = report_card::scope_rows(rows);
-        let mut part = Part::new("Scope");
-        part.table("The rate limiter under test", &["property", "value"], rows);
+        let mut part = report_card::scope_part("The rate limiter under test", rows);
         let (burst, peak) = self.bursts().unzip();
         part.evidence.push(json!({
             "command": context.args.command_line(),

@@ -20,12 +20,12 @@ use crate::{ScenarioError, harness::race::buyer_plan::Plan};
 use locklab_api::scrape::Scrape;
 use locklab_cli::Config;
 use locklab_lab::Lab;
+use locklab_lab_report::RunEntry;
 use locklab_locks::{
     error::BackendError,
     fault::{FaultMetrics, Faults},
     token::OwnerToken,
 };
-use locklab_report::RunEntry;
 use locklab_shop::{
     measure::clock,
     order::Order,

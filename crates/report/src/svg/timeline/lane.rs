@@ -230,5 +230,5 @@ fn label(layout: &Layout<'_>, letter: char, x: i32, labels: &mut Labels) -> Opti
     }
     let (_, meaning) = layout.timeline.letters.iter().find(|(it, _)| *it == letter)?;
     let font = Font { colour: mark::colour(letter), weight: "600", ..LABEL };
-    labels.place(meaning, &font, x, &[Right, Above, AboveLeft, AboveRight, Left])
+    labels.place(meaning.label, &font, x, &[Right, Above, AboveLeft, AboveRight, Left])
 }

@@ -14,7 +14,7 @@ use super::presets::{Lesson, flag};
 use locklab_cli::Config;
 use locklab_experiments::{ProgressHandle, run_on_lab};
 use locklab_lab::Lab;
-use locklab_report::{Report, html};
+use locklab_lab_report::{LabReport, html};
 
 /// How long a request for the first page waits for the race. It usually takes a tenth of that.
 const READY_TIMEOUT: Duration = Duration::from_secs(2);
@@ -50,16 +50,16 @@ impl Example {
         if stop.run_until_cancelled(self.requested.cancelled()).await.is_none() {
             return;
         }
-        let recorded = race(stop).await.map(|report| ExampleResult {
-            cards: html::race_preview(&report).into_string(),
-            redis: report.servers.first().map(|server| server.version.clone()),
+        let recorded = race(stop).await.map(|results| ExampleResult {
+            cards: html::race_preview(&results).into_string(),
+            redis: results.report.servers.first().map(|server| server.version.clone()),
         });
         self.state.send_replace(Some(Arc::new(recorded)));
     }
 }
 
 /// Runs the first lesson with its defaults.
-async fn race(stop: &CancellationToken) -> Result<Report, String> {
+async fn race(stop: &CancellationToken) -> Result<LabReport, String> {
     let config = config()?;
     let about = Lesson::NoLock.about();
     let mut command: Vec<String> = about.command.iter().map(|arg| (*arg).to_owned()).collect();

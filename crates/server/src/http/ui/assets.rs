@@ -13,7 +13,8 @@ use axum::{
 use percent_encoding::{NON_ALPHANUMERIC, percent_encode};
 
 use locklab_api::{request::path_param::PathParam, response::problem::Problem};
-use locklab_report::html::{ICON, stylesheet};
+use locklab_lab_report::html::strategy_colours;
+use locklab_report::html::{ICON, STYLE};
 
 /// The name and content of each file in `docs/images`, listed by `build.rs`.
 const IMAGES: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/images.rs"));
@@ -42,7 +43,8 @@ struct Asset {
     content: &'static [u8],
 }
 
-static STYLESHEET: LazyLock<String> = LazyLock::new(|| stylesheet() + &STYLESHEETS.concat());
+static STYLESHEET: LazyLock<String> =
+    LazyLock::new(|| STYLE.to_owned() + &strategy_colours() + &STYLESHEETS.concat());
 
 static ASSETS: LazyLock<Vec<Asset>> = LazyLock::new(|| {
     let files = FILES.iter().chain(IMAGES).copied().chain([("page.css", STYLESHEET.as_bytes())]);

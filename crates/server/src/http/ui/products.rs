@@ -28,7 +28,8 @@ use locklab_api::{
     },
     response::problem::Problem,
 };
-use locklab_report::{LockOutcome, counted, html as reports, timeline::from_history};
+use locklab_lab_report::timeline::from_history;
+use locklab_report::{LockOutcome, counted, html as reports};
 use locklab_shop::{
     audit::AuditResult,
     history::{EventKind, Record},
@@ -150,8 +151,11 @@ impl AuditSummary {
         let verdict = AuditResult::over(evidence);
         let refused = EventKind::Fail { outcome: Outcome::Fenced };
         let mut events = history.iter().flat_map(|record| &record.events);
-        let lock_outcome =
-            LockOutcome::of(tally, verdict.ok, events.any(|event| event.kind == refused));
+        let lock_outcome = locklab_lab_report::lock_outcome(
+            tally,
+            verdict.ok,
+            events.any(|event| event.kind == refused),
+        );
         let last_lock = history.last().map(|record| String::from(&*record.lock));
         Self { tally: *tally, verdict, lock_outcome, may_have_lost_sales: *is_replaced, last_lock }
     }
@@ -276,7 +280,7 @@ fn draw(
     let (holders, caption) = holders(tally, &evidence.history);
     // The evidence below the picture names orders in the same way, so readers can find them.
     let name = |id: &str| Some(format!("{}…", id.get(..8).unwrap_or(id)));
-    let mut picture = from_history::timeline(tally, &holders, name);
+    let mut picture = from_history(tally, &holders, name);
     // A holder that is still at work may release its lock long before its ttl is over. What time it
     // is by another machine's clock is not known.
     if let Some(picture) = &mut picture {

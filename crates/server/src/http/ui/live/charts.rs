@@ -13,8 +13,9 @@ use crate::http::ui::live_data::{
     alert_rules::SCHEDULER_WAIT_THRESHOLD, time_series::TimeSeriesStore,
 };
 use locklab_api::scrape::Counts;
+use locklab_lab_report::chart::curve;
 use locklab_report::{
-    picture::{Curve, TimeSeries},
+    picture::{Curve, LineStyle, TimeSeries},
     svg,
 };
 use locklab_shop::{outcome::Outcome, strategy::StrategyId};
@@ -175,14 +176,31 @@ fn by_outcome(steps: &[Step]) -> Lines {
         let points: Vec<(f64, f64)> =
             steps.iter().map(|step| (step.at, per_second(count(step), step))).collect();
         let has_data = points.iter().any(|(_, rate)| *rate > 0.0);
-        has_data.then(|| (style, Curve { name: name.to_owned(), points }))
+        has_data.then(|| (style, curve(name, points)))
     };
     let outcomes = Outcome::VARIANTS.iter().filter_map(|&outcome| {
-        line(outcome as usize, outcome.into(), &|step| {
+        let (number, drawn) = line(outcome as usize, outcome.into(), &|step| {
             step.strategies.values().flatten().map(|it| it.purchases[outcome]).sum()
-        })
+        })?;
+        let style = colour(outcome).map(|colour| LineStyle { colour, pattern: 0 });
+        Some((number, Curve { style: style.or(drawn.style), ..drawn }))
     });
     outcomes.chain(line(Outcome::VARIANTS.len(), "shed", &|step| step.load.all_shed())).collect()
+}
+
+/// The hues of the Grafana dashboards, with the palest darkened for a white page. The outcome
+/// `fenced` has the colour of that strategy.
+fn colour(outcome: Outcome) -> Option<&'static str> {
+    Some(match outcome {
+        Outcome::Sold => "#209939",
+        Outcome::SoldOut => "#8a9c97",
+        Outcome::Busy => "#bdb300",
+        Outcome::Lost => "#9442f0",
+        Outcome::Conflict => "#35c1f2",
+        Outcome::Unavailable => "#a44449",
+        Outcome::Error => "#ff4535",
+        Outcome::Fenced => return None,
+    })
 }
 
 /// A line in milliseconds, unless it would have no point.
@@ -190,7 +208,7 @@ fn durations(steps: &[Step], name: &str, seconds: fn(&Step) -> Option<f64>) -> O
     let point = |step: &Step| (step.at, 1e3 * seconds(step).unwrap_or(NO_DATA));
     let points: Vec<(f64, f64)> = steps.iter().map(point).collect();
     let has_data = points.iter().any(|(_, value)| value.is_finite());
-    has_data.then(|| Curve { name: name.to_owned(), points })
+    has_data.then(|| curve(name, points))
 }
 
 fn scheduler_wait(steps: &[Step]) -> Lines {
@@ -208,10 +226,7 @@ fn request_latency(steps: &[Step]) -> Lines {
 fn added_latency(steps: &[Step]) -> Lines {
     let line = |name: &str| {
         let millis = |step: &Step| 1e3 * step.added_latency.get(name).unwrap_or(&0.0);
-        Curve {
-            name: name.to_owned(),
-            points: steps.iter().map(|it| (it.at, millis(it))).collect(),
-        }
+        curve(name, steps.iter().map(|it| (it.at, millis(it))).collect())
     };
     let backends = BTreeSet::from_iter(steps.iter().flat_map(|step| step.added_latency.keys()));
     backends.into_iter().map(|name| line(name)).enumerate().collect()
@@ -234,7 +249,7 @@ fn by_strategy(steps: &[Step], value: fn(&Counts) -> f64) -> Lines {
         let of = |step: &Step| step.strategies[id].as_ref().map_or(NO_DATA, value);
         let points: Vec<(f64, f64)> = steps.iter().map(|step| (step.at, of(step))).collect();
         let has_data = points.iter().any(|(_, value)| value.is_finite());
-        has_data.then(|| (id.index(), Curve { name: id.name().to_owned(), points }))
+        has_data.then(|| (id.index(), curve(id.name(), points)))
     };
     StrategyId::all().filter_map(line).collect()
 }
@@ -258,7 +273,7 @@ fn running_totals(steps: &[Step], count: fn(&Counts) -> f64) -> Lines {
             total += step.strategies[id].as_ref().map_or(0.0, count);
             (step.at, total)
         });
-        Some((id.index(), Curve { name: id.name().to_owned(), points: points.collect() }))
+        Some((id.index(), curve(id.name(), points.collect())))
     };
     StrategyId::all().filter_map(line).collect()
 }

@@ -4,12 +4,16 @@ use maud::{Markup, html};
 use serde_json::Value;
 
 use super::StrategyRace;
-use crate::{
-    Part, Picture, Run, RunEntry,
-    html::{card, checks, measured, moments, prose, render_table},
-    sentence::{capitalized, sentence},
+use crate::{Run, RunEntry, strategy_names::sentence};
+use locklab_report::{
+    Part, Picture,
+    html::{
+        card, checks, moments, prose,
+        tables::{measured, render_table},
+    },
+    sentence::capitalized,
     summary::{Summary, short},
-    timeline::narrative::noun_phrase,
+    timeline::noun_phrase,
 };
 use locklab_shop::strategy::StrategyId;
 
@@ -23,7 +27,7 @@ pub fn draw(raced: &StrategyRace<'_>, is_served: bool) -> Markup {
     html! {
         section {
             h2 { (raced.heading()) }
-            p.seen { (prose(&sentence(raced.conditions))) }
+            p.seen { (prose(&sentence(&part.title))) }
             (units(part, run))
             (evidence(part, run, is_served))
             @for timeline in &raced.timelines { (moments(timeline)) }
@@ -35,7 +39,7 @@ pub fn draw(raced: &StrategyRace<'_>, is_served: bool) -> Markup {
             (measured(part.figures.iter().filter(|figure| figure.unit != "ms")))
             @if !part.checks.is_empty() {
                 h3 { "Expected and observed results" }
-                (checks(&part.checks))
+                (checks(raced.report, part))
             }
         }
     }
@@ -206,7 +210,7 @@ mod tests {
     #[test]
     fn sales_that_no_order_explains_are_not_accounted_for() {
         let text = |gaps: &[&str]| {
-            let mut part = Part::new("safe: a race");
+            let mut part = Part::of_strategy("safe", "a race");
             let audit = json!({ "evidence": [], "gaps": gaps });
             part.evidence.push(json!({ "product_id": "a", "audit": audit }));
             evidence(&part, None, true).into_string()

@@ -1,6 +1,6 @@
 //! The data of one run of a race, as it is exported.
 
-use serde::{Serialize, Serializer};
+use serde::Serialize;
 use serde_json::Value;
 
 use super::purchase_record::RunEntry;
@@ -48,10 +48,6 @@ pub struct Run {
     pub entries: Vec<RunEntry>,
 }
 
-/// All runs of a report.
-#[derive(Debug, Default)]
-pub struct Runs(pub Vec<Run>);
-
 impl Run {
     /// Sums up the purchases of a run.
     #[must_use]
@@ -91,42 +87,5 @@ impl Run {
     #[must_use]
     pub fn count(&self, outcome: Outcome) -> usize {
         self.entries.iter().filter(|entry| entry.outcome == outcome).count()
-    }
-}
-
-/// A product's sales and audit result, in words.
-#[must_use]
-pub fn numbers(tally: &Tally, ok: bool) -> String {
-    let Tally { initial, sold, .. } = tally;
-    let units = if *sold == 1 { "unit was" } else { "units were" };
-    let found = if ok { "audit passed" } else { "audit failed" };
-    // After an oversell there are lost updates as well, which would say nothing new.
-    let harm = match (tally.oversold(), tally.lost_updates()) {
-        (oversold @ 1.., _) => format!("The product was oversold by {oversold}"),
-        (_, 1) => "Nothing was oversold, but 1 update was lost".to_owned(),
-        (_, lost @ 2..) => format!("Nothing was oversold, but {lost} updates were lost"),
-        _ if ok => "Nothing was oversold".to_owned(),
-        // The ledger may lack sales, so it cannot rule out an oversell.
-        _ => {
-            return format!("The ledger counts {sold} sold from a stock of {initial}. The {found}");
-        }
-    };
-    format!("{sold} {units} sold from a stock of {initial}. {harm}. The {found}")
-}
-
-/// Writes all runs as `runs`. A single run also has its fields at the top level, for programs that
-/// expect one run per file.
-impl Serialize for Runs {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        #[derive(Serialize)]
-        struct Members<'a> {
-            #[serde(flatten)]
-            single: Option<&'a Run>,
-            #[serde(skip_serializing_if = "<[_]>::is_empty")]
-            runs: &'a [Run],
-        }
-        let Self(runs) = self;
-        let single = if let [single] = &runs[..] { Some(single) } else { None };
-        Members { single, runs }.serialize(serializer)
     }
 }

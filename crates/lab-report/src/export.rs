@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use super::{Host, Report, Run, ids::Ids};
-use locklab_shop::backends::version::ServerVersion;
+use super::{LabReport, Run};
+use locklab_report::{Host, Report, ServerVersion};
 
 /// One run in the export format, with its provenance.
-#[derive(Debug, Serialize)]
-pub struct Export<'a> {
+#[derive(Serialize)]
+struct Export<'a> {
     scenario: &'static str,
     #[serde(flatten)]
     run: &'a Run,
@@ -23,37 +23,30 @@ pub struct Export<'a> {
     servers: &'a [ServerVersion],
 }
 
-impl Report {
+impl LabReport {
     /// One run of this report, for a file of its own.
-    #[must_use]
-    pub fn export<'a>(&'a self, run: &'a Run) -> Export<'a> {
+    pub fn export<'a>(&'a self, run: &'a Run) -> impl Serialize + 'a {
+        let report = &self.report;
         Export {
-            scenario: self.scenario,
+            scenario: report.scenario,
             run,
-            settings: self.settings(run).unwrap_or_default(),
-            timestamp: &self.timestamp,
-            version: self.version,
-            commit: self.commit,
-            seed: self.seed,
-            host: &self.host,
-            servers: &self.servers,
+            settings: settings(report, run).unwrap_or_default(),
+            timestamp: &report.timestamp,
+            version: report.version,
+            commit: report.commit,
+            seed: report.seed,
+            host: &report.host,
+            servers: &report.servers,
         }
     }
+}
 
-    fn settings(&self, run: &Run) -> Option<Vec<BTreeMap<String, &str>>> {
-        let is_own = |title: &str| title.split_once(": ").is_some_and(|it| it.0 == run.strategy);
-        let part = self.parts.iter().find(|part| is_own(&part.title))?;
-        let table = self.table(part, "settings")?;
-        let ids = Ids::of(self.scenario);
-        let members = table.columns.iter().map(|name| ids.column("settings", name));
-        let members: Vec<String> =
-            members.map(|id| Some(id?.replace('-', "_"))).collect::<Option<_>>()?;
-        let rows = table.rows.iter();
-        Some(
-            rows.map(|row| members.iter().cloned().zip(row.iter().map(String::as_str)).collect())
-                .collect(),
-        )
-    }
+fn settings<'a>(report: &'a Report, run: &Run) -> Option<Vec<BTreeMap<String, &'a str>>> {
+    let part = report.parts.iter().find(|part| part.strategy == Some(run.strategy))?;
+    let table = part.find_table("settings")?;
+    let members = || table.column_ids.iter().map(|id| id.as_str().replace('-', "_"));
+    let rows = table.rows.iter().map(|row| members().zip(row.iter().map(String::as_str)).collect());
+    Some(rows.collect())
 }
 
 #[cfg(test)]
@@ -61,7 +54,6 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::Runs;
     use locklab_shop::stock::ledger::Tally;
 
     fn run() -> Run {
@@ -72,7 +64,7 @@ mod tests {
     /// A single run has its fields at the top level. Several runs are a list.
     #[test]
     fn a_single_run_is_told_at_the_top_as_well() {
-        let report = |runs| Report { runs: Runs(runs), ..Report::new("oversell") };
+        let report = |runs| LabReport { runs, ..Report::new("oversell").into() };
         let one = serde_json::to_value(report(vec![run()])).unwrap();
         assert_eq!((&one["oversold"], &one["runs"][0]["oversold"]), (&true.into(), &true.into()));
         let two = serde_json::to_value(report(vec![run(), run()])).unwrap();
@@ -80,7 +72,7 @@ mod tests {
         let none = serde_json::to_value(report(Vec::new())).unwrap();
         assert!(none["runs"].is_null());
         let report = report(vec![run()]);
-        let export = serde_json::to_value(report.export(&report.runs.0[0])).unwrap();
+        let export = serde_json::to_value(report.export(&report.runs[0])).unwrap();
         assert_eq!(
             (&export["scenario"], &export["units_oversold"]),
             (&"oversell".into(), &1.into())

@@ -1,11 +1,11 @@
 //! Explains a race's outcome in a sentence or two, from the events that its timeline recorded.
 
 use super::StrategyRace;
-use crate::{
+use locklab_locks::{step::Step, wait::RetryPolicy};
+use locklab_report::{
     LockOutcome,
     timeline::{EXPIRY, KILLED, PAUSED, Shade},
 };
-use locklab_locks::{step::Step, wait::RetryPolicy};
 use locklab_shop::{
     mistake::Mistake,
     strategy::{Expected, Family},
@@ -27,15 +27,17 @@ pub fn of(raced: &StrategyRace<'_>, outcome: LockOutcome) -> &'static str {
     let cause = match outcome {
         // The causes below describe the commands of built-in strategies.
         _ if raced.strategy.definition().is_custom => None,
-        _ if raced.scenario == "pitfalls" && raced.part.is_met() => Some(pitfall(raced)),
-        _ if !EXPLAINED.contains(&raced.scenario) => None,
+        _ if raced.report.scenario == "pitfalls" && raced.part.is_met() => Some(pitfall(raced)),
+        _ if !EXPLAINED.contains(&raced.report.scenario) => None,
         LockOutcome::Oversold | LockOutcome::LostUpdates => failure(raced),
         LockOutcome::StaleWriteRejected if raced.strategy.definition().has_fencing_token() => Some(
             "One buyer's lock expired, and the next buyer got a higher fencing token. The late \
              write had the older token, so it was rejected.",
         ),
         // These scenarios stage an order of events, which only their checks confirm.
-        LockOutcome::NoOversell if raced.scenario != "oversell" && !raced.part.is_met() => None,
+        LockOutcome::NoOversell if raced.report.scenario != "oversell" && !raced.part.is_met() => {
+            None
+        }
         LockOutcome::NoOversell => retry_policy(raced).or_else(|| Some(success(raced))),
         LockOutcome::StaleWriteRejected | LockOutcome::Inconsistent => None,
     };
@@ -155,12 +157,12 @@ fn success(raced: &StrategyRace<'_>) -> &'static str {
     if raced.is_sorted() && (is_shared || row.locks_rows()) {
         return "All buyers acquired their locks in the same order, so no circular wait could form.";
     }
-    if raced.scenario == "deadlock" && has_mark(raced, EXPIRY) {
+    if raced.report.scenario == "deadlock" && has_mark(raced, EXPIRY) {
         return "Each buyer held one lock and waited for a second lock, until a lock expired. To \
             prevent the deadlock, always acquire locks in the same order.";
     }
     let has_renewed_ttl = row.renews_leases && row.expected != Expected::ExactWhileConnected;
-    if raced.scenario == "crash" && has_renewed_ttl && !has_mark(raced, EXPIRY) {
+    if raced.report.scenario == "crash" && has_renewed_ttl && !has_mark(raced, EXPIRY) {
         return "This strategy renews its lock during long work. The lock did not expire, and the \
             next buyer found the product sold out.";
     }

@@ -3,46 +3,49 @@
 
 use maud::{Markup, html};
 
-use super::{
-    PHONE_WIDTH, card,
-    parts::{fold, fold_all, header},
-    tables::{cell, render_table},
-    text::strategies,
-    verdict,
+use super::verdict_card;
+use crate::LabReport;
+use locklab_report::{
+    LockOutcome, Part, Picture, Report, Table,
+    html::{
+        PHONE_WIDTH, card, fold, fold_all, header, strategies,
+        tables::{cell, render_table},
+    },
+    svg,
 };
-use crate::{LockOutcome, Part, Picture, Report, Table, safety_result::is_unsafe, svg};
+use locklab_shop::strategy::StrategyId;
 
 /// The width of a sweep's chart, in pixels. Two fit side by side.
 const CHART_WIDTH: i32 = 470;
 
-pub(super) fn render(report: &Report) -> Markup {
+pub(super) fn render(results: &LabReport) -> Markup {
+    let report = &results.report;
     let per_strategy: Vec<&Part> = report.parts.iter().filter(|part| part.is_detail).collect();
-    let comparison = report.part("comparison");
+    let comparison = report.find_part("comparison");
     html! {
-        (verdict::card(report))
-        @if let Some(part) = comparison.filter(|part| report.table(part, "sweep").is_some()) {
-            (sweep(report, part))
+        (verdict_card(results))
+        @if let Some(part) = comparison.filter(|part| part.find_table("sweep").is_some()) {
+            (sweep(part))
         } @else if let Some(part) = comparison {
             section.part.panel {
-                (header(&part.title, part))
-                @if let Some(best) = report.table(part, "best") { (ranking(report, best)) }
-                @if let Some(settings) = report.table(part, "settings") { (render_table(settings)) }
+                (header(part))
+                @if let Some(best) = part.find_table("best") { (ranking(report, best)) }
+                @if let Some(settings) = part.find_table("settings") { (render_table(settings)) }
             }
             (fold("Latency, fairness and cost, by retry policy", &html! {
                 @for table in part.tables.iter().filter(|it| it.is_detail) { (render_table(table)) }
             }))
             (fold("Charts", &html! { @for picture in &part.pictures { (card(picture)) } }))
         }
-        (fold_all(&html! { "Checks of each strategy" }, &per_strategy))
+        (fold_all(report, &html! { "Checks of each strategy" }, &per_strategy))
     }
 }
 
-fn sweep(report: &Report, part: &Part) -> Markup {
-    let table =
-        |id| html! { @if let Some(table) = report.table(part, id) { (render_table(table)) } };
+fn sweep(part: &Part) -> Markup {
+    let table = |id| html! { @if let Some(table) = part.find_table(id) { (render_table(table)) } };
     html! {
         section.part.panel.sweep {
-            (header(&part.title, part))
+            (header(part))
             (table("capacity"))
             div.sweep-charts {
                 @for picture in &part.pictures {
@@ -96,6 +99,8 @@ fn ranking(report: &Report, table: &Table) -> Markup {
             }
         }
     };
+    let is_unsafe =
+        |name: &str| name.parse().is_ok_and(|id: StrategyId| !id.definition().is_safe_on_many());
     let (apart, safe): (Vec<_>, Vec<_>) = table
         .rows
         .iter()

@@ -1,13 +1,16 @@
 //! Builds a timeline from a product's history: lock holders, stale holders, atomic writes, the
 //! stock that each buyer read, and the sales.
 
+mod mistake_marks;
+
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{
-    EXPIRY, Lane, Mark, REFUSED, SOLD, Shade, Span, TOO_MUCH, Timeline, WAITING,
-    narrative::MISTAKE_MARKS,
-};
+use self::mistake_marks::MISTAKE_MARKS;
+use crate::strategy_names;
 use locklab_locks::step::Step;
+use locklab_report::timeline::{
+    EXPIRY, Lane, Mark, Meaning, REFUSED, SOLD, Shade, Span, TOO_MUCH, Timeline, WAITING,
+};
 use locklab_shop::{
     history::{
         EventKind, Record,
@@ -24,9 +27,26 @@ const UNLOCKED_TITLE: &str = "Timeline without a lock";
 /// The title if the store serializes purchases without a lock.
 const ATOMIC_TITLE: &str = "Atomic writes";
 
+const ROW_LOCK: Meaning = Meaning::event("holds the row lock", "{who} acquires the row lock{on}");
+const ATOMIC: Meaning =
+    Meaning::event("atomic operation", "{who} sends its purchase{of} to the data store");
+const LETTERS: [(char, Meaning); 5] = [
+    (WAITING, Meaning::WAITING),
+    (EXPIRY, Meaning::EXPIRY),
+    (SOLD, Meaning::event("sold", "{who} completes its purchase{of}")),
+    (
+        TOO_MUCH,
+        Meaning::event("oversold", "{who} completes its purchase{of} and oversells the product"),
+    ),
+    (
+        REFUSED,
+        Meaning::event("write rejected", "the data store rejects the stale write from {who}"),
+    ),
+];
+
 /// Builds a timeline with a lane for each order that had a lease or that the store serialized;
 /// `None` if there was none. `name` maps an order id to its name. Unnamed orders are numbered.
-pub fn timeline(
+pub fn from_history(
     tally: &Tally,
     history: &[Record],
     name: impl Fn(&str) -> Option<String>,
@@ -54,11 +74,13 @@ pub fn timeline(
     let is_lock_free = leases().next().is_none();
     let has_row_lock = is_lock_free && traces.iter().any(locks_rows);
     let (title, granted) = match (has_lock, has_row_lock) {
-        (true, _) => ("Lock timeline", "holds the lock"),
-        _ if is_lock_free && traces.iter().any(is_custom) => ("Sales timeline", "buying"),
-        (_, true) => ("Lock timeline", "holds the row lock"),
-        _ if is_lock_free => (ATOMIC_TITLE, "atomic operation"),
-        _ => (UNLOCKED_TITLE, "holds the lock"),
+        (true, _) => ("Lock timeline", Meaning::label("holds the lock")),
+        _ if is_lock_free && traces.iter().any(is_custom) => {
+            ("Sales timeline", Meaning::label("buying"))
+        }
+        (_, true) => ("Lock timeline", ROW_LOCK),
+        _ if is_lock_free => (ATOMIC_TITLE, ATOMIC),
+        _ => (UNLOCKED_TITLE, Meaning::label("holds the lock")),
     };
     let stale = match leases().any(|it| it.forced_ns.is_some()) {
         true => "lock lost, still running",
@@ -69,14 +91,10 @@ pub fn timeline(
         true => ("running without the product's lock", "concurrent read-modify-write"),
         false => ("running without a lock", "concurrent read-modify-write"),
     };
-    let shades =
-        [(Shade::Granted, granted), (Shade::Believed, believed), (Shade::Overlap, overlap)];
-    let letters = [
-        (WAITING, "waiting"),
-        (EXPIRY, "TTL expires"),
-        (SOLD, "sold"),
-        (TOO_MUCH, "oversold"),
-        (REFUSED, "write rejected"),
+    let shades = [
+        (Shade::Granted, granted),
+        (Shade::Believed, Meaning::label(believed)),
+        (Shade::Overlap, Meaning::label(overlap)),
     ];
     // A span that others cover completely is not visible. The legend explains only what is visible.
     let covers = |front: &Span, behind: &Span| {
@@ -92,24 +110,25 @@ pub fn timeline(
         lanes.iter().flat_map(|lane| &lane.marks).map(|mark| mark.letter).collect();
     // One number explains the others.
     let max = marked.iter().rev().find(|letter| letter.is_ascii_digit());
-    let seen_units = max.map(|letter| (*letter, "stock that the buyer read"));
+    let seen_units = max.map(|letter| (*letter, Meaning::label("stock that the buyer read")));
     Some(Timeline {
         title: title.to_owned(),
         from_ns,
         until_ns,
         legend: shades.into_iter().filter(|(shade, _)| visible.contains(shade)).collect(),
-        letters: letters
+        letters: LETTERS
             .into_iter()
-            .chain(MISTAKE_MARKS.iter().map(|mark| (mark.letter, mark.label)))
+            .chain(MISTAKE_MARKS.map(|(_, letter, meaning)| (letter, meaning)))
             .filter(|(letter, _)| marked.contains(letter))
             .chain(seen_units)
             .collect(),
         lanes,
+        identifiers: strategy_names(),
     })
 }
 
 /// Redraws the timeline of a row-lock strategy whose reads skipped `FOR UPDATE`. A history does not
-/// record that fault, so [`timeline`] shows each transaction as a lock holder.
+/// record that fault, so [`from_history`] shows each transaction as a lock holder.
 #[must_use]
 pub fn without_row_lock(mut timeline: Timeline) -> Timeline {
     for lane in &mut timeline.lanes {
@@ -120,8 +139,10 @@ pub fn without_row_lock(mut timeline: Timeline) -> Timeline {
     }
     mark_overlaps(&mut timeline.lanes);
     timeline.letters.retain(|(letter, _)| *letter != WAITING);
-    let legend =
-        vec![(Shade::Believed, "in a transaction"), (Shade::Overlap, "concurrent transactions")];
+    let legend = vec![
+        (Shade::Believed, Meaning::label("in a transaction")),
+        (Shade::Overlap, Meaning::label("concurrent transactions")),
+    ];
     Timeline { title: UNLOCKED_TITLE.to_owned(), legend, ..timeline }
 }
 
@@ -219,7 +240,7 @@ fn lock_free_lane(tally: &Tally, sales: &BTreeMap<i64, u64>, trace: &Trace<'_>) 
         }
     }
     marks.extend(sold(tally, sales, trace));
-    Some(Lane { name: String::new(), spans, marks })
+    Some(Lane::new(String::new(), spans, marks))
 }
 
 /// Marks the sales of an order.
@@ -247,8 +268,8 @@ fn lane(tally: &Tally, sales: &BTreeMap<i64, u64>, trace: &Trace<'_>) -> Option<
             let until_ns = lease.stood_until().max(from_ns);
             spans.push(Span { from_ns, until_ns, shade: Shade::Granted });
         }
-        let mistake = MISTAKE_MARKS.iter().find(|mark| Some(mark.mistake) == lease.mistake());
-        marks.extend(mistake.map(|mark| Mark { at_ns: from_ns, letter: mark.letter }));
+        let mistake = MISTAKE_MARKS.iter().find(|(it, ..)| Some(*it) == lease.mistake());
+        marks.extend(mistake.map(|&(_, letter, _)| Mark { at_ns: from_ns, letter }));
         // A lease expires unless a release, a revocation or a closed connection ended it first. Its
         // last renewed deadline is recorded with its release.
         let row = lease.origin.lock.parse::<StrategyId>().map(StrategyId::definition);
@@ -260,7 +281,7 @@ fn lane(tally: &Tally, sales: &BTreeMap<i64, u64>, trace: &Trace<'_>) -> Option<
     marks.extend(sold(tally, sales, trace));
     let refused = trace.ended().filter(|_| trace.failure() == Some(Outcome::Fenced));
     marks.extend(refused.map(|ended| Mark { at_ns: ended.event.at_ns, letter: REFUSED }));
-    Some(Lane { name: String::new(), spans, marks })
+    Some(Lane::new(String::new(), spans, marks))
 }
 
 /// Marks the intervals in which two holders both assumed that they held the lock.
@@ -317,7 +338,7 @@ mod tests {
         let drawn = |lock: &'static str, events: &[Event]| {
             let tally = Tally { initial: 1, stock: 1, sold: 0 };
             let record = Record { lock: lock.into(), ..record("o", "a", events) };
-            let drawn = timeline(&tally, &[record], |_| None).unwrap();
+            let drawn = from_history(&tally, &[record], |_| None).unwrap();
             (drawn.until_ns, drawn.letters.iter().map(|(letter, _)| *letter).collect::<Vec<_>>())
         };
         let died = [granted(10, "a", Some(900))];
@@ -336,8 +357,8 @@ mod tests {
         let label = |events: &[Event]| {
             let tally = Tally { initial: 1, stock: 1, sold: 0 };
             let record = Record { lock: "safe".into(), ..record("o", "a", events) };
-            let legend = timeline(&tally, &[record], |_| None).unwrap().legend;
-            legend.into_iter().find(|(shade, _)| *shade == Shade::Believed).unwrap().1
+            let legend = from_history(&tally, &[record], |_| None).unwrap().legend;
+            legend.into_iter().find(|(shade, _)| *shade == Shade::Believed).unwrap().1.label
         };
         let grant = || granted(10, "a", Some(900));
         let expired = [grant(), released(2_000, None, "expired")];
@@ -349,7 +370,7 @@ mod tests {
     fn lane_of(believed: &[(u64, u64)]) -> Lane {
         let span = |&(from_ns, until_ns)| Span { from_ns, until_ns, shade: Shade::Believed };
         let spans = believed.iter().map(span).collect();
-        Lane { name: String::new(), spans, marks: Vec::new() }
+        Lane::new(String::new(), spans, Vec::new())
     }
 
     #[test]

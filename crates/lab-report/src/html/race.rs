@@ -10,13 +10,15 @@ use std::collections::BTreeSet;
 use maud::{Markup, html};
 
 use self::commands::Protocol;
-use super::{PHONE_WIDTH, colour, player, prose, section};
-use crate::{
-    CheckResult, LockOutcome, Part, Picture, Report, Run, Timeline, counted, narrow,
-    sentence::{capitalized, sentence},
-    timeline::{ITEM, Lane, SOLD, TOO_MUCH, duration},
-};
+use crate::{LabReport, Run, strategy_names::sentence};
 use locklab_locks::wait::RetryPolicy;
+use locklab_report::{
+    CheckResult, LockOutcome, Part, Picture, Report, Timeline, counted,
+    html::{PHONE_WIDTH, colour, player, prose, section},
+    narrow,
+    sentence::capitalized,
+    timeline::{SOLD, TOO_MUCH, duration},
+};
 use locklab_shop::{mistake::Mistake, outcome::Outcome, strategy::StrategyId};
 
 /// The width of a timeline that has another one beside it, in pixels.
@@ -37,9 +39,9 @@ pub enum View {
 
 /// One strategy's part of a report.
 pub struct StrategyRace<'a> {
-    scenario: &'a str,
+    report: &'a Report,
     strategy: StrategyId,
-    conditions: &'a str,
+
     part: &'a Part,
     /// The worst of its runs.
     run: Option<&'a Run>,
@@ -48,25 +50,14 @@ pub struct StrategyRace<'a> {
     compared_retry: Option<RetryPolicy>,
 }
 
-/// Whether a part is about one strategy: then its title begins with that name and a colon.
-pub fn is_single_strategy(part: &Part) -> bool {
-    subject(part).is_some()
-}
-
-/// The strategy and the conditions in a part's title.
-fn subject(part: &Part) -> Option<(StrategyId, &str)> {
-    let (name, conditions) = part.title.split_once(": ")?;
-    Some((name.parse().ok()?, conditions))
-}
-
 /// How the purchases of a part misused their lock, if they did.
 fn mistake_of(part: &Part) -> Option<Mistake> {
     part.evidence.iter().find_map(|it| it["conditions"]["mistake"].as_str()?.parse().ok())
 }
 
 /// Renders these parts side by side. Their timelines share one time axis and play together.
-pub fn summary(report: &Report, parts: &[&Part], view: View) -> Markup {
-    let all = StrategyRace::all(report, parts);
+pub fn summary(results: &LabReport, parts: &[&Part], view: View) -> Markup {
+    let all = StrategyRace::all(results, parts);
     let timelines = all.iter().flat_map(|raced| &raced.timelines);
     let duration_ns = timelines.map(|it| it.until_ns.saturating_sub(it.from_ns)).max().unwrap_or(0);
     html! {
@@ -79,16 +70,22 @@ pub fn summary(report: &Report, parts: &[&Part], view: View) -> Markup {
 
 /// Renders the details of these parts, and the `others` parts. A file unfolds them if only they
 /// explain why a check did not pass.
-pub fn details(report: &Report, parts: &[&Part], others: &[&Part], is_served: bool) -> Markup {
+pub fn details(results: &LabReport, parts: &[&Part], others: &[&Part], is_served: bool) -> Markup {
+    let report = &results.report;
     let is_unexplained = report.result() != CheckResult::Passed && report.answer.is_none();
     html! {
         details.race-details open[!is_served && is_unexplained] {
             summary { "Numbers and evidence" }
             div.beside {
-                @for raced in StrategyRace::all(report, parts) { (details::draw(&raced, is_served)) }
+                @for raced in StrategyRace::all(results, parts) {
+                    (details::draw(&raced, is_served))
+                }
             }
             @if !others.is_empty() {
-                details { summary { "All metrics" } @for part in others { (section(part)) } }
+                details {
+                    summary { "All metrics" }
+                    @for part in others { (section(report, part)) }
+                }
             }
             @if is_served { p.seen.provenance { (report.provenance()) } }
         }
@@ -96,13 +93,14 @@ pub fn details(report: &Report, parts: &[&Part], others: &[&Part], is_served: bo
 }
 
 impl<'a> StrategyRace<'a> {
-    fn all(report: &'a Report, parts: &[&'a Part]) -> Vec<Self> {
-        parts.iter().filter_map(|part| Self::new(report, part)).collect()
+    fn all(results: &'a LabReport, parts: &[&'a Part]) -> Vec<Self> {
+        parts.iter().filter_map(|part| Self::new(results, part)).collect()
     }
 
-    fn new(report: &'a Report, part: &'a Part) -> Option<Self> {
-        let (strategy, conditions) = subject(part)?;
-        let runs = report.runs.0.iter().rev().filter(|run| run.strategy == strategy.name());
+    fn new(results: &'a LabReport, part: &'a Part) -> Option<Self> {
+        let report = &results.report;
+        let strategy: StrategyId = part.strategy?.parse().ok()?;
+        let runs = results.runs.iter().rev().filter(|run| run.strategy == strategy.name());
         // A strategy may have several parts, so skip the runs that this part did not record.
         let records = part.evidence.iter().filter_map(|it| it["history"].as_array()).flatten();
         let orders: BTreeSet<&str> = records.filter_map(|it| it["order_id"].as_str()).collect();
@@ -120,18 +118,10 @@ impl<'a> StrategyRace<'a> {
         let is_compared = |run: &&Run| {
             report.scenario == "oversell"
                 && report.parts.iter().all(|it| mistake_of(it).is_none())
-                && report.runs.0.iter().any(|it| it.retry != run.retry)
+                && results.runs.iter().any(|it| it.retry != run.retry)
         };
         let compared_retry = run.filter(is_compared).and_then(|run| run.retry.parse().ok());
-        Some(Self {
-            scenario: report.scenario,
-            strategy,
-            conditions,
-            part,
-            run,
-            timelines,
-            compared_retry,
-        })
+        Some(Self { report, strategy, part, run, timelines, compared_retry })
     }
 
     /// `None` if nothing was sold, or the race could not be measured.
@@ -179,7 +169,7 @@ impl<'a> StrategyRace<'a> {
         if let Some(policy) = self.compared_retry {
             return format!("Retry policy: {}", policy.name());
         }
-        let order = match self.scenario {
+        let order = match self.report.scenario {
             _ if self.is_sorted() => ", same order",
             "deadlock" => ", mixed order",
             _ => "",
@@ -203,7 +193,7 @@ impl<'a> StrategyRace<'a> {
                 div.run {
                     h2 {
                         (self.heading())
-                        @if view == View::Report { small { (prose(&sentence(self.conditions))) } }
+                        @if view == View::Report { small { (prose(&sentence(&self.part.title))) } }
                     }
                     p.result { strong class=(class) { (verdict) } (self.count()) }
                     div { (self.figures(duration_ns)) }
@@ -273,7 +263,8 @@ impl<'a> StrategyRace<'a> {
         let (words, median_ms) = self.part.wait()?;
         // Sorted locks take turns, which includes the scenario's own pauses. And beside a stuck
         // lock, the wait for a TTL is the fix.
-        let is_long = median_ms >= LONG_MS && !self.is_sorted() && self.scenario != "pitfalls";
+        let is_long =
+            median_ms >= LONG_MS && !self.is_sorted() && self.report.scenario != "pitfalls";
         Some((words.replace("{}", &duration((median_ms * 1e6) as u64)), is_long))
     }
 
@@ -323,8 +314,8 @@ fn merged(products: Vec<Timeline>) -> Timeline {
         all.until_ns = all.until_ns.max(product.until_ns);
         all.legend.extend(product.legend);
         all.letters.extend(product.letters);
-        let named = |lane: Lane| Lane { name: format!("{}{ITEM}{item}", lane.name), ..lane };
-        all.lanes.extend(product.lanes.into_iter().map(named));
+
+        all.lanes.extend(product.lanes.into_iter().map(|lane| lane.for_item(&item)));
     }
     all.lanes.sort_by(|one, other| one.name.cmp(&other.name));
     all.legend.sort_unstable();

@@ -1,44 +1,53 @@
 //! The report of `locklab advise`: the card of `/which`, the user's answers, and the folded rest.
 
-use std::ptr;
-
 use maud::{Markup, html};
 
-use super::{
-    checks::tally,
-    parts::{fold, fold_all},
-    tables::{cell, code_block, facts, render_table},
-    text::{is_guide, linked},
-    verdict::{answer, command},
+use locklab_report::{
+    Part, Report, Table,
+    html::{
+        fold, fold_all, is_guide, linked,
+        tables::{cell, code_block, facts, render_table},
+        tally,
+        verdict::{answer, command},
+    },
 };
-use crate::{Part, Report, Table};
 
-pub(super) fn render(report: &Report) -> Markup {
-    let recommendation = report.part("recommendation");
-    let table = |id| recommendation.and_then(|part| report.table(part, id));
-    let rulings: Vec<&Part> =
-        ["fitting", "ruled-out"].into_iter().filter_map(|id| report.part(id)).collect();
+/// The ids of the parts that say why strategies fit, or do not.
+const RULINGS: [&str; 2] = ["fitting", "ruled-out"];
+
+/// The texts that the page shows in separate places.
+#[derive(Debug, Default)]
+pub struct Advice {
+    /// The recommendation and its reason.
+    pub answer: String,
+    /// The assumptions that it rests on.
+    pub assumed: Option<String>,
+    /// The command line that gives the same advice.
+    pub command: String,
+}
+
+pub(super) fn render(report: &Report, advice: &Advice) -> Markup {
+    let table = |id: &str| report.find_part("recommendation")?.find_table(id);
+    let rulings = RULINGS.into_iter().filter_map(|id| report.find_part(id));
     let is_test =
-        |part: &&Part| !rulings.iter().chain(&recommendation).any(|it| ptr::eq(*it, *part));
+        |part: &&Part| part.id != "recommendation" && !RULINGS.contains(&part.id.as_str());
     let mut tests: Vec<&Part> = report.parts.iter().filter(is_test).collect();
     // The comparison sums up the other tests.
     tests.sort_by_key(|part| !part.checks.is_empty());
-    let advice = report.answer.as_deref().unwrap_or_default();
-    let (advice, assumed) = advice.split_once(" Assumed: ").unwrap_or((advice, ""));
     html! {
         div.advice {
             section.panel.answer-card aria-label="Recommendation" {
                 p.kicker { "Recommendation" }
-                (answer(advice))
+                (answer(&advice.answer))
                 @if let Some(code) = table("code") { (source(code)) }
                 @if let Some(risks) = table("risks") { (notes(risks)) }
             }
-            @if let Some(answers) = table("case") { (case(answers, assumed)) }
+            @if let Some(answers) = table("case") { (case(answers, advice)) }
         }
-        @for part in rulings.iter().filter(|part| !part.tables.is_empty()) {
+        @for part in rulings.filter(|part| !part.tables.is_empty()) {
             (fold(&part.title, &html! { @for it in &part.tables { (render_table(&merged(it))) } }))
         }
-        (fold_all(&html! { "Tests of strategies " (tally(report)) }, &tests))
+        (fold_all(report, &html! { "Tests of strategies " (tally(report)) }, &tests))
     }
 }
 
@@ -60,16 +69,16 @@ fn notes(table: &Table) -> Markup {
     }
 }
 
-/// The user's answers, whose title ends with the flags that give them, and what was assumed.
-fn case(table: &Table, assumed: &str) -> Markup {
-    let (heading, flags) = table.title.split_once(": ").unwrap_or((&table.title, ""));
-    let flags = flags.trim_start_matches("locklab advise ");
+/// The user's answers, what was assumed, and the command line.
+fn case(table: &Table, advice: &Advice) -> Markup {
     html! {
         aside.case {
-            h2 { (heading) }
+            h2 { "Your case" }
             dl { @for row in &table.rows { dt { (cell(row, 0)) } dd { (cell(row, 1)) } } }
-            @if !assumed.is_empty() { p.note { b { "Assumed. " } (linked(assumed)) } }
-            (command("The same advice on the command line", &format!("locklab advise {flags}")))
+            @if let Some(assumed) = &advice.assumed {
+                p.note { b { "Assumed. " } (linked(assumed)) }
+            }
+            (command("The same advice on the command line", &advice.command))
         }
     }
 }
@@ -84,11 +93,5 @@ fn merged(table: &Table) -> Table {
             None => rows.push(row.clone()),
         }
     }
-    Table {
-        title: table.title.clone(),
-        is_detail: false,
-        keys: table.keys,
-        columns: table.columns.clone(),
-        rows,
-    }
+    Table { rows, ..table.clone() }
 }
