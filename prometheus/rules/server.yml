@@ -69,7 +69,7 @@ groups:
           runbook_url: http://127.0.0.1:8080/docs/alerts.md#locklabsaturated
           dashboard: http://127.0.0.1:3000/d/locklab-overview
 
-      # To reproduce: curl "http://127.0.0.1:8080/purchase?fault=crash@after-acquire&product=p[1-20]"
+      # To reproduce: curl "http://127.0.0.1:8080/{reset?,purchase?fault=crash@after-acquire&}product=p[1-20]"
       - alert: HttpErrors
         expr: |
           job:http_server_errors_per_requests:ratio_rate1m > 0.01

@@ -773,7 +773,7 @@ spec:
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#locklabsaturated
             dashboard: http://grafana.monitoring.svc/d/locklab-overview
 
-        # To reproduce: curl "http://locklab.locklab.svc:8080/purchase?fault=crash@after-acquire&product=p[1-20]"
+        # To reproduce: curl "http://locklab.locklab.svc:8080/{reset?,purchase?fault=crash@after-acquire&}product=p[1-20]"
         - alert: HttpErrors
           expr: |
             job:http_server_errors_per_requests:ratio_rate1m > 0.01
