@@ -22,8 +22,3 @@ mod sql;
 mod support;
 mod ui;
 mod zookeeper;
-
-/// Gives the tests the strategies of the binary. This runs before `main`, because the first use of
-/// a strategy fixes the set.
-#[ctor::ctor]
-fn register_bundled_strategies() {}
