@@ -12,7 +12,8 @@ use crate::{
 };
 
 pub(super) fn definition() -> Definition {
-    Definition::new("atomic", Exclusion::Atomic, Constructor::LockFree(|_| Ok(Arc::new(Atomic))))
+    let build = Constructor::LockFree(|_| Ok(Arc::new(Atomic)));
+    Definition::new("atomic", Exclusion::Atomic, build)
         .title("Atomic Redis script")
         .mechanism("Atomic script in Redis")
         .summary("One Lua script checks and decrements the stock.")

@@ -1,8 +1,12 @@
 //! What the definitions of several built-in strategies share.
 
+use std::sync::Arc;
+
 use crate::{
-    lock_free::LockFreeStrategy,
+    backends::Database,
+    lock_free::{LockFreeStrategy, rows::Rows},
     registry::definition::{Build, Constructor, Definition},
+    stock::sql::ReadMode,
     strategy::{Exclusion, commands::Command},
 };
 use locklab_locks::step::Step::{self, *};
@@ -31,6 +35,14 @@ pub(super) const CONDITIONAL: &[Command] = &[(
 /// The client of a backend, or why there is none.
 pub(super) fn configured<T>(backend: &Result<T, String>) -> Result<&T, String> {
     backend.as_ref().map_err(Clone::clone)
+}
+
+/// Builds a strategy that reads and writes the rows of this database.
+pub(super) fn rows(
+    database: &Result<Database, String>,
+    read_mode: ReadMode,
+) -> Result<Arc<dyn LockFreeStrategy>, String> {
+    Ok(Arc::new(Rows::new(Arc::clone(&configured(database)?.stock), read_mode)))
 }
 
 /// A row lock in an SQL database.

@@ -15,27 +15,25 @@ use crate::{
 use locklab_locks::lock::constructors;
 
 pub(super) fn definition() -> Definition {
-    Definition::new(
-        "fenced",
-        Exclusion::Lease,
-        Constructor::Lock(|backends| Ok(constructors::fenced(Arc::clone(&backends.redis), false))),
-    )
-    .expected(Expected::ExactAlways)
-    .steps(FENCED_STEPS)
-    .title("Redis lock with fencing tokens")
-    .summary(
-        "The Redis lock comes with a fencing token, which the data store checks on each \
+    let build =
+        Constructor::Lock(|backends| Ok(constructors::fenced(Arc::clone(&backends.redis), false)));
+    Definition::new("fenced", Exclusion::Lease, build)
+        .expected(Expected::ExactAlways)
+        .steps(FENCED_STEPS)
+        .title("Redis lock with fencing tokens")
+        .summary(
+            "The Redis lock comes with a fencing token, which the data store checks on each \
              write. The lock is not renewed.",
-    )
-    .fails("A Redis failover can roll back the counter that issues the fencing tokens.")
-    .colour("#cc79a7")
-    .commands(&[
-        ("EVALSHA <acquire>", "INCR the fencing token, and SET the lock"),
-        FENCE,
-        READ,
-        FENCED_WRITE,
-        ("EVALSHA <release>", "DEL the lock, if it is still ours"),
-    ])
-    // Those of `safe`, and the registration of its fencing token.
-    .round_trips(6, 5)
+        )
+        .fails("A Redis failover can roll back the counter that issues the fencing tokens.")
+        .colour("#cc79a7")
+        .commands(&[
+            ("EVALSHA <acquire>", "INCR the fencing token, and SET the lock"),
+            FENCE,
+            READ,
+            FENCED_WRITE,
+            ("EVALSHA <release>", "DEL the lock, if it is still ours"),
+        ])
+        // Those of `safe`, and the registration of its fencing token.
+        .round_trips(6, 5)
 }

@@ -16,23 +16,31 @@ use crate::{
 use locklab_locks::{lock::constructors, step::Step::*};
 
 pub(super) fn definition() -> Definition {
-    Definition::new(
-        "layered",
-        Exclusion::Lease,
-        Constructor::Lock(|backends| Ok(constructors::layered(Arc::clone(&backends.redis)))),
-    )
-    .store(Store::Postgres)
-    .expected(Expected::ExactInLayers)
-    .steps(&[Acquire, AfterAcquire, LockRow, Read, Work, BeforeWrite, Write, AfterWrite, Release])
-    .title("Redis lock plus row lock")
-    .mechanism("Redis lock plus PostgreSQL row lock")
-    .summary(
-        "The request takes the same Redis lock as `lock=safe`. The database adds three \
+    let build =
+        Constructor::Lock(|backends| Ok(constructors::layered(Arc::clone(&backends.redis))));
+    Definition::new("layered", Exclusion::Lease, build)
+        .store(Store::Postgres)
+        .expected(Expected::ExactInLayers)
+        .steps(&[
+            Acquire,
+            AfterAcquire,
+            LockRow,
+            Read,
+            Work,
+            BeforeWrite,
+            Write,
+            AfterWrite,
+            Release,
+        ])
+        .title("Redis lock plus row lock")
+        .mechanism("Redis lock plus PostgreSQL row lock")
+        .summary(
+            "The request takes the same Redis lock as `lock=safe`. The database adds three \
              guards: a row lock, a CHECK constraint against negative stock, and idempotent orders.",
-    )
-    .fails(FAILOVER_LOSES_SALES)
-    .colour("#74705a")
-    .commands(&[SET, LOCK_ROW, UPDATE, COMMIT, RELEASE])
-    // Generation, lock, those of `postgres-row`, unlock.
-    .round_trips(6, 5)
+        )
+        .fails(FAILOVER_LOSES_SALES)
+        .colour("#74705a")
+        .commands(&[SET, LOCK_ROW, UPDATE, COMMIT, RELEASE])
+        // Generation, lock, those of `postgres-row`, unlock.
+        .round_trips(6, 5)
 }

@@ -14,16 +14,13 @@ use crate::{
 use locklab_locks::lock::mutex::ProcessMutex;
 
 pub(super) fn definition() -> Definition {
-    Definition::new(
-        "mutex",
-        Exclusion::Lease,
-        Constructor::Lock(|_| Ok(Arc::new(ProcessMutex::default()))),
-    )
-    .expected(Expected::ExactOnOneServer)
-    .title("In-process mutex")
-    .summary("Each process has one in-memory mutex per product.")
-    .fails("Processes do not share the mutex, so two processes can sell the same unit.")
-    .colour("#a36120")
-    .commands(&[READ, WRITE])
-    .round_trips(3, 2)
+    let build = Constructor::Lock(|_| Ok(Arc::new(ProcessMutex::default())));
+    Definition::new("mutex", Exclusion::Lease, build)
+        .expected(Expected::ExactOnOneServer)
+        .title("In-process mutex")
+        .summary("Each process has one in-memory mutex per product.")
+        .fails("Processes do not share the mutex, so two processes can sell the same unit.")
+        .colour("#a36120")
+        .commands(&[READ, WRITE])
+        .round_trips(3, 2)
 }

@@ -36,22 +36,19 @@ use crate::{
 };
 
 pub(super) fn definition() -> Definition {
-    Definition::new(
-        "mysql-atomic",
-        Exclusion::Atomic,
-        Constructor::LockFree(|_| Ok(Arc::new(Atomic))),
-    )
-    .store(Store::MySql)
-    .granted_by(Backend::MySql)
-    .title("Atomic MySQL update")
-    .mechanism("Atomic update in MySQL")
-    .summary(
-        "A conditional UPDATE checks and decrements the stock. The same transaction \
+    let build = Constructor::LockFree(|_| Ok(Arc::new(Atomic)));
+    Definition::new("mysql-atomic", Exclusion::Atomic, build)
+        .store(Store::MySql)
+        .granted_by(Backend::MySql)
+        .title("Atomic MySQL update")
+        .mechanism("Atomic update in MySQL")
+        .summary(
+            "A conditional UPDATE checks and decrements the stock. The same transaction \
              inserts the order. A CHECK constraint also keeps the stock from going negative.",
-    )
-    .code(ONE_STATEMENT)
-    .fails(FAILOVER_LOSES_SALES)
-    .colour("#c8106a")
-    .commands(CONDITIONAL)
-    .round_trips(1, 1)
+        )
+        .code(ONE_STATEMENT)
+        .fails(FAILOVER_LOSES_SALES)
+        .colour("#c8106a")
+        .commands(CONDITIONAL)
+        .round_trips(1, 1)
 }

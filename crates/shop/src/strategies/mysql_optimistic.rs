@@ -21,24 +21,19 @@
 //!   ROLLBACK is a message of its own, after SELECT and INSERT of the stored result. A deadlock
 //!   with a transaction that locks rows in another order (error 1213) is rolled back and retried.
 
-use std::sync::Arc;
-
-use super::common::{VERSIONED, configured, version_check};
+use super::common::{VERSIONED, rows, version_check};
 use crate::{
-    lock_free::rows::Rows,
     registry::definition::Definition,
     stock::sql::ReadMode,
     strategy::server::{Backend, Store},
 };
 
 pub(super) fn definition() -> Definition {
-    version_check("mysql-optimistic", |backends| {
-        Ok(Arc::new(Rows::new(Arc::clone(&configured(&backends.mysql)?.stock), ReadMode::Plain)))
-    })
-    .store(Store::MySql)
-    .granted_by(Backend::MySql)
-    .title("Optimistic locking in MySQL")
-    .colour("#b667ff")
-    .commands(VERSIONED)
-    .round_trips(2, 2)
+    version_check("mysql-optimistic", |backends| rows(&backends.mysql, ReadMode::Plain))
+        .store(Store::MySql)
+        .granted_by(Backend::MySql)
+        .title("Optimistic locking in MySQL")
+        .colour("#b667ff")
+        .commands(VERSIONED)
+        .round_trips(2, 2)
 }

@@ -20,11 +20,8 @@
 //!   and SELECT in one message; COMMIT, or ROLLBACK. With an idempotency key also SELECT and INSERT
 //!   of its stored result.
 
-use std::sync::Arc;
-
-use super::common::{configured, row_lock};
+use super::common::{row_lock, rows};
 use crate::{
-    lock_free::rows::Rows,
     registry::definition::Definition,
     stock::sql::ReadMode,
     strategy::{
@@ -34,17 +31,12 @@ use crate::{
 };
 
 pub(super) fn definition() -> Definition {
-    row_lock("mysql-row", |backends| {
-        Ok(Arc::new(Rows::new(
-            Arc::clone(&configured(&backends.mysql)?.stock),
-            ReadMode::ForUpdate,
-        )))
-    })
-    .store(Store::MySql)
-    .granted_by(Backend::MySql)
-    .title("MySQL row lock")
-    .mechanism("Row lock in MySQL")
-    .colour("#d400cd")
-    .commands(&[BEGIN, LOCK_ROW, UPDATE, COMMIT])
-    .round_trips(3, 3)
+    row_lock("mysql-row", |backends| rows(&backends.mysql, ReadMode::ForUpdate))
+        .store(Store::MySql)
+        .granted_by(Backend::MySql)
+        .title("MySQL row lock")
+        .mechanism("Row lock in MySQL")
+        .colour("#d400cd")
+        .commands(&[BEGIN, LOCK_ROW, UPDATE, COMMIT])
+        .round_trips(3, 3)
 }

@@ -14,7 +14,8 @@ use crate::{
 use locklab_locks::lock::none::NoLock;
 
 pub(super) fn definition() -> Definition {
-    Definition::new("none", Exclusion::None, Constructor::Lock(|_| Ok(Arc::new(NoLock))))
+    let build = Constructor::Lock(|_| Ok(Arc::new(NoLock)));
+    Definition::new("none", Exclusion::None, build)
         .expected(Expected::Oversells)
         .title("No lock")
         .summary(

@@ -11,25 +11,22 @@ use crate::{
 };
 
 pub(super) fn definition() -> Definition {
-    Definition::new(
-        "optimistic",
-        Exclusion::Version,
-        Constructor::LockFree(|backends| {
-            Ok(Arc::new(Optimistic::new(Arc::clone(&backends.redis))))
-        }),
-    )
-    .title("Optimistic locking in Redis")
-    .summary("The request uses WATCH and MULTI/EXEC, and retries if the stock has changed.")
-    .fails("When many requests conflict, their retries waste work.")
-    .colour("#009874")
-    .commands(&[
-        ("WATCH inventory:item", "detect concurrent writes"),
-        READ,
-        ("MULTI", "begin a transaction"),
-        ("DECRBY inventory:item 1", "queue the write"),
-        ("EXEC", "commit, or retry if the stock has changed"),
-    ])
-    // PING, WATCH and read, MULTI to EXEC.
-    // Needed: read, write.
-    .round_trips(3, 2)
+    let build = Constructor::LockFree(|backends| {
+        Ok(Arc::new(Optimistic::new(Arc::clone(&backends.redis))))
+    });
+    Definition::new("optimistic", Exclusion::Version, build)
+        .title("Optimistic locking in Redis")
+        .summary("The request uses WATCH and MULTI/EXEC, and retries if the stock has changed.")
+        .fails("When many requests conflict, their retries waste work.")
+        .colour("#009874")
+        .commands(&[
+            ("WATCH inventory:item", "detect concurrent writes"),
+            READ,
+            ("MULTI", "begin a transaction"),
+            ("DECRBY inventory:item 1", "queue the write"),
+            ("EXEC", "commit, or retry if the stock has changed"),
+        ])
+        // PING, WATCH and read, MULTI to EXEC.
+        // Needed: read, write.
+        .round_trips(3, 2)
 }

@@ -16,31 +16,28 @@ use crate::{
 use locklab_locks::lock::constructors;
 
 pub(super) fn definition() -> Definition {
-    Definition::new(
-        "postgres-advisory",
-        Exclusion::Lease,
-        Constructor::Lock(|backends| {
-            Ok(constructors::postgres_advisory(Arc::clone(&configured(&backends.postgres)?.locks)))
-        }),
-    )
-    .store(Store::Postgres)
-    .granted_by(Backend::Postgres)
-    .expected(Expected::ExactWhileConnected)
-    .renewed()
-    .title("PostgreSQL advisory lock")
-    .summary("The request takes a session-level advisory lock on a dedicated connection.")
-    .fails(
-        "If the connection that holds the lock drops during the write, a second request \
+    let build = Constructor::Lock(|backends| {
+        Ok(constructors::postgres_advisory(Arc::clone(&configured(&backends.postgres)?.locks)))
+    });
+    Definition::new("postgres-advisory", Exclusion::Lease, build)
+        .store(Store::Postgres)
+        .granted_by(Backend::Postgres)
+        .expected(Expected::ExactWhileConnected)
+        .renewed()
+        .title("PostgreSQL advisory lock")
+        .summary("The request takes a session-level advisory lock on a dedicated connection.")
+        .fails(
+            "If the connection that holds the lock drops during the write, a second request \
              gets the lock.",
-    )
-    .colour("#3fa0ff")
-    .commands(&[
-        ("pg_try_advisory_lock(?)", "acquire the lock, if it is free"),
-        SELECT,
-        UPDATE,
-        ("pg_advisory_unlock(?)", "release the lock"),
-    ])
-    // Generation, lock, read, check of the lock's session, write, unlock.
-    // Needed: lock, read, write, unlock.
-    .round_trips(6, 4)
+        )
+        .colour("#3fa0ff")
+        .commands(&[
+            ("pg_try_advisory_lock(?)", "acquire the lock, if it is free"),
+            SELECT,
+            UPDATE,
+            ("pg_advisory_unlock(?)", "release the lock"),
+        ])
+        // Generation, lock, read, check of the lock's session, write, unlock.
+        // Needed: lock, read, write, unlock.
+        .round_trips(6, 4)
 }

@@ -27,22 +27,19 @@ use crate::{
 };
 
 pub(super) fn definition() -> Definition {
-    Definition::new(
-        "postgres-atomic",
-        Exclusion::Atomic,
-        Constructor::LockFree(|_| Ok(Arc::new(Atomic))),
-    )
-    .store(Store::Postgres)
-    .granted_by(Backend::Postgres)
-    .title("Atomic PostgreSQL update")
-    .mechanism("Atomic update in PostgreSQL")
-    .summary(
-        "A single conditional UPDATE checks and decrements the stock. A CHECK constraint \
+    let build = Constructor::LockFree(|_| Ok(Arc::new(Atomic)));
+    Definition::new("postgres-atomic", Exclusion::Atomic, build)
+        .store(Store::Postgres)
+        .granted_by(Backend::Postgres)
+        .title("Atomic PostgreSQL update")
+        .mechanism("Atomic update in PostgreSQL")
+        .summary(
+            "A single conditional UPDATE checks and decrements the stock. A CHECK constraint \
              also keeps the stock from going negative.",
-    )
-    .code(ONE_STATEMENT)
-    .fails(FAILOVER_LOSES_SALES)
-    .colour("#8137e7")
-    .commands(CONDITIONAL)
-    .round_trips(1, 1)
+        )
+        .code(ONE_STATEMENT)
+        .fails(FAILOVER_LOSES_SALES)
+        .colour("#8137e7")
+        .commands(CONDITIONAL)
+        .round_trips(1, 1)
 }

@@ -16,25 +16,20 @@
 //!   cart, or with an idempotency key: BEGIN, that statement for each product, SELECT and INSERT of
 //!   the stored result, COMMIT or ROLLBACK.
 
-use std::sync::Arc;
-
-use super::common::{VERSIONED, configured, version_check};
+use super::common::{VERSIONED, rows, version_check};
 use crate::{
-    lock_free::rows::Rows,
     registry::definition::Definition,
     stock::sql::ReadMode,
     strategy::server::{Backend, Store},
 };
 
 pub(super) fn definition() -> Definition {
-    version_check("postgres-optimistic", |backends| {
-        Ok(Arc::new(Rows::new(Arc::clone(&configured(&backends.postgres)?.stock), ReadMode::Plain)))
-    })
-    .store(Store::Postgres)
-    .granted_by(Backend::Postgres)
-    .title("Optimistic locking in PostgreSQL")
-    .colour("#8381ff")
-    .commands(VERSIONED)
-    // Read, write.
-    .round_trips(2, 2)
+    version_check("postgres-optimistic", |backends| rows(&backends.postgres, ReadMode::Plain))
+        .store(Store::Postgres)
+        .granted_by(Backend::Postgres)
+        .title("Optimistic locking in PostgreSQL")
+        .colour("#8381ff")
+        .commands(VERSIONED)
+        // Read, write.
+        .round_trips(2, 2)
 }

@@ -18,11 +18,8 @@
 //!   one statement; COMMIT, or ROLLBACK. With an idempotency key also SELECT and INSERT of its
 //!   stored result.
 
-use std::sync::Arc;
-
-use super::common::{configured, row_lock};
+use super::common::{row_lock, rows};
 use crate::{
-    lock_free::rows::Rows,
     registry::definition::Definition,
     stock::sql::ReadMode,
     strategy::{
@@ -32,18 +29,13 @@ use crate::{
 };
 
 pub(super) fn definition() -> Definition {
-    row_lock("postgres-row", |backends| {
-        Ok(Arc::new(Rows::new(
-            Arc::clone(&configured(&backends.postgres)?.stock),
-            ReadMode::ForUpdate,
-        )))
-    })
-    .store(Store::Postgres)
-    .granted_by(Backend::Postgres)
-    .title("PostgreSQL row lock")
-    .mechanism("Row lock in PostgreSQL")
-    .colour("#5452ff")
-    .commands(&[BEGIN, LOCK_ROW, UPDATE, COMMIT])
-    // BEGIN and SELECT … FOR UPDATE, write, COMMIT.
-    .round_trips(3, 3)
+    row_lock("postgres-row", |backends| rows(&backends.postgres, ReadMode::ForUpdate))
+        .store(Store::Postgres)
+        .granted_by(Backend::Postgres)
+        .title("PostgreSQL row lock")
+        .mechanism("Row lock in PostgreSQL")
+        .colour("#5452ff")
+        .commands(&[BEGIN, LOCK_ROW, UPDATE, COMMIT])
+        // BEGIN and SELECT … FOR UPDATE, write, COMMIT.
+        .round_trips(3, 3)
 }

@@ -11,30 +11,27 @@ use crate::{
 };
 
 pub(super) fn definition() -> Definition {
-    Definition::new(
-        "queue",
-        Exclusion::Queue,
-        Constructor::Queue(|dependencies| Arc::new(Queue::new(dependencies))),
-    )
-    .renewed()
-    .title("Redis queue with one consumer")
-    .mechanism("Single-consumer queue in Redis")
-    .summary(
-        "Each product has a queue of orders and one elected consumer. If a new consumer \
+    let build = Constructor::Queue(|dependencies| Arc::new(Queue::new(dependencies)));
+    Definition::new("queue", Exclusion::Queue, build)
+        .renewed()
+        .title("Redis queue with one consumer")
+        .mechanism("Single-consumer queue in Redis")
+        .summary(
+            "Each product has a queue of orders and one elected consumer. If a new consumer \
              takes over, Redis rejects writes from the old consumer.",
-    )
-    .code(
-        "each client: LPUSH orders ID\n\
+        )
+        .code(
+            "each client: LPUSH orders ID\n\
              the consumer, under a fenced lock: BRPOP orders 0",
-    )
-    .fails("If the consumer crashes, orders stall until its lease expires.")
-    .colour("#657100")
-    .commands(&[
-        ("EVALSHA <enqueue>", "RPUSH the order to the queue"),
-        ("GET inventory:item", "the consumer reads the stock, then does the work"),
-        FENCED_WRITE,
-    ])
-    // The client's and the consumer's, which is elected again for a solitary purchase.
-    // Needed: enqueue, dequeue, read, write, reply.
-    .round_trips(13, 5)
+        )
+        .fails("If the consumer crashes, orders stall until its lease expires.")
+        .colour("#657100")
+        .commands(&[
+            ("EVALSHA <enqueue>", "RPUSH the order to the queue"),
+            ("GET inventory:item", "the consumer reads the stock, then does the work"),
+            FENCED_WRITE,
+        ])
+        // The client's and the consumer's, which is elected again for a solitary purchase.
+        // Needed: enqueue, dequeue, read, write, reply.
+        .round_trips(13, 5)
 }

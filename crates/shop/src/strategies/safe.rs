@@ -14,20 +14,17 @@ use crate::{
 use locklab_locks::lock::constructors;
 
 pub(super) fn definition() -> Definition {
-    Definition::new(
-        "safe",
-        Exclusion::Lease,
-        Constructor::Lock(|backends| Ok(constructors::safe(Arc::clone(&backends.redis)))),
-    )
-    .expected(Expected::ExactWithinTtl)
-    .title("Redis lock")
-    .summary(
-        "The request acquires a Redis lock with SET NX PX. To release the lock, the \
+    let build = Constructor::Lock(|backends| Ok(constructors::safe(Arc::clone(&backends.redis))));
+    Definition::new("safe", Exclusion::Lease, build)
+        .expected(Expected::ExactWithinTtl)
+        .title("Redis lock")
+        .summary(
+            "The request acquires a Redis lock with SET NX PX. To release the lock, the \
              request deletes the key only if it is still the owner.",
-    )
-    .fails("If slow work or a pause outlasts the TTL, a second request gets the lock.")
-    .colour("#0072b2")
-    .commands(&[SET, READ, WRITE, RELEASE])
-    // Generation, lock, read, write, unlock.
-    .round_trips(5, 4)
+        )
+        .fails("If slow work or a pause outlasts the TTL, a second request gets the lock.")
+        .colour("#0072b2")
+        .commands(&[SET, READ, WRITE, RELEASE])
+        // Generation, lock, read, write, unlock.
+        .round_trips(5, 4)
 }
