@@ -294,10 +294,9 @@ impl PurchaseRequest {
         let status = status(receipt.outcome, self.strict);
         let is_shed = matches!(receipt.failure, Some(Failure::QueueFull(_)));
         if is_shed || status.is_server_error() {
-            let problem = Problem::failed_purchase(self.order.strategy, &receipt);
             let strategy = self.order.strategy;
-            let is_configured = app.backends.has(strategy) && app.shop.has(strategy);
-            return Err(if is_configured { problem } else { problem.permanent() });
+            let problem = Problem::failed_purchase(strategy, &receipt, app.backends.has(strategy));
+            return Err(if app.shop.has(strategy) { problem } else { problem.permanent() });
         }
         let is_replayed = receipt.repeated;
         let timing = server_timing(&receipt);

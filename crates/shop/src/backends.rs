@@ -222,13 +222,6 @@ impl Backends {
         strategy.definition().store != Store::Redis || self.redis.can_join(names)
     }
 
-    /// The most orders that can hold locks concurrently on this server, under a strategy whose
-    /// locks are held by database sessions.
-    #[must_use]
-    pub fn locks_max(&self, strategy: StrategyId) -> Option<u32> {
-        Some(self.sessions(strategy)?.pool_size())
-    }
-
     /// The sessions that hold the locks of a strategy, if sessions of a database do.
     pub(crate) fn sessions(&self, strategy: StrategyId) -> Option<&SqlClient> {
         let definition = strategy.definition();

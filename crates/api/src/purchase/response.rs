@@ -187,7 +187,7 @@ fn has_made(mistake: Mistake, receipt: &Receipt) -> bool {
         Mistake::FailOpen => !receipt.lock_acquired,
         // These affect the write, and not the token that is presented before it.
         Mistake::EarlyRelease | Mistake::ReadBeforeLock => {
-            !matches!(receipt.failure, Some(Failure::Barred))
+            !matches!(receipt.failure, Some(Failure::StaleToken))
         }
         _ => true,
     }

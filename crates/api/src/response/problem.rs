@@ -212,16 +212,21 @@ impl Problem {
         Self { fix: Some(reset), ..Self::unknown_product(detail) }
     }
 
-    pub fn failed_purchase(strategy: StrategyId, receipt: &Receipt) -> Self {
+    /// `has_backends`: whether all backends of the strategy are configured.
+    pub fn failed_purchase(strategy: StrategyId, receipt: &Receipt, has_backends: bool) -> Self {
         let outcome = receipt.outcome;
         let mut problem = match (outcome, &receipt.failure) {
             (_, Some(Failure::Absent(product))) => Self::absent(product, Some(strategy)),
             (_, Some(failure @ Failure::QueueFull(_))) => Self::queue_full(failure.to_string()),
             (_, Some(failure @ Failure::KeyInUse)) => Self::key_in_use(failure.to_string()),
             (_, Some(failure @ Failure::KeyReused(_))) => Self::key_reused(failure.to_string()),
-            (Outcome::Unavailable, Some(failure)) => {
-                Self::unavailable(strip_unavailable_prefix(failure.to_string()))
+            // The cause names the missing backend, and no step was tried.
+            (_, Some(Failure::Backend { error: BackendError::Unavailable { cause, .. }, .. }))
+                if !has_backends =>
+            {
+                Self::unavailable(cause.to_string())
             }
+            (Outcome::Unavailable, Some(failure)) => Self::unavailable(failure.to_string()),
             (_, Some(Failure::Backend { error, .. })) if error.is_crash() => {
                 Self::crashed(error.to_string())
             }
@@ -348,14 +353,6 @@ fn about(status: u16) -> &'static str {
              error occurred"
         }
         _ => "A backend is down, or the server is overloaded or shutting down. See Retry-After",
-    }
-}
-
-/// Drops the step and the backend from the error of an unconfigured backend, whose cause names it.
-fn strip_unavailable_prefix(detail: String) -> String {
-    match detail.split_once(" is unavailable: ") {
-        Some((_, cause)) if cause.contains(" is not configured") => cause.to_owned(),
-        _ => detail,
     }
 }
 

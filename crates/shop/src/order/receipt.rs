@@ -117,8 +117,7 @@ pub enum Failure {
          counter. It is also possible that an older Locklab version sold the product with a \
          different lock"
     )]
-    #[doc(alias = "Fenced")]
-    Barred,
+    StaleToken,
     /// The product was reset between read and write.
     #[error(
         "the product was reset during the purchase, or its reset has not finished. Send a new \
@@ -169,7 +168,7 @@ impl Failure {
             Self::Absent(_) | Self::KeyReused(_) | Self::KeyInUse | Self::Refused => Outcome::Error,
             Self::Conflict | Self::Reset => Outcome::Conflict,
             Self::Lost => Outcome::Lost,
-            Self::Fenced | Self::Barred => Outcome::Fenced,
+            Self::Fenced | Self::StaleToken => Outcome::Fenced,
             Self::QueueFull(_) => Outcome::Busy,
         }
     }

@@ -232,7 +232,7 @@ impl<'a> LockedPurchase<'a> {
                 .register_fencing_token(self.order.strategy, product, generation, token)
                 .await;
             if !faults.reply(Step::RaiseBar, is_accepted).map_err(failed_at(Step::RaiseBar))? {
-                return Err(Failure::Barred);
+                return Err(Failure::StaleToken);
             }
         }
         Ok(())

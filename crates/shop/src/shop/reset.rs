@@ -110,9 +110,8 @@ impl Shop {
         })
     }
 
-    /// Like [`Self::reset`], for a caller that has its turn. With `keep`,
-    /// Redis expires the product after that long without a purchase. Returns the holders that the
-    /// reset has left alone.
+    /// Like [`Self::reset`], for a caller that has its turn. With `keep`, Redis expires the product
+    /// after that long without a purchase. Returns the holders that the reset has left alone.
     pub async fn reset_product(
         &self,
         strategy: Option<StrategyId>,

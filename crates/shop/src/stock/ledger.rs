@@ -157,7 +157,6 @@ impl Sold {
 
 /// A product's stock and ledger counts, from which oversells and lost updates are computed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
-#[doc(alias = "Totals")]
 pub struct Tally {
     /// The stock at the last reset.
     pub initial: i64,

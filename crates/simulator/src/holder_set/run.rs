@@ -167,10 +167,10 @@ impl<'a> Run<'a> {
             self.network.lose(Break { host: client.process, server: 0, is_done: true });
         }
         let crashes = action == Some(Action::Crash);
-        let patience = client.leaves_ms.map_or(2 * LOCK_TIMEOUT, Duration::from_millis);
-        let patience = if crashes { CRASH_AFTER } else { patience };
+        let timeout = client.leaves_ms.map_or(2 * LOCK_TIMEOUT, Duration::from_millis);
+        let timeout = if crashes { CRASH_AFTER } else { timeout };
         let asked_ms = self.now_ms();
-        let result = time::timeout(patience, self.acquire(client, role, client.policy)).await;
+        let result = time::timeout(timeout, self.acquire(client, role, client.policy)).await;
         let waited = asked_ms..self.now_ms();
         let mut held = None;
         let mut fencing_token = None;
