@@ -1,5 +1,4 @@
-//! CPU time of this process and of its terminated children, in microseconds. [`super::proc`] reads
-//! that of running processes, in ticks of 10 ms.
+//! CPU time of this process, in microseconds. [`super::proc`] reads that of others, in ticks of 10 ms.
 
 use nix::sys::{
     resource::{UsageWho, getrusage},
@@ -10,17 +9,7 @@ use tokio::time::Duration;
 /// The CPU time that all threads of this process have used so far.
 #[must_use]
 pub fn here() -> Option<Duration> {
-    rusage_cpu_time(UsageWho::RUSAGE_SELF)
-}
-
-/// The CPU time of child processes that have ended, and that this process has waited for.
-#[must_use]
-pub fn ended() -> Option<Duration> {
-    rusage_cpu_time(UsageWho::RUSAGE_CHILDREN)
-}
-
-fn rusage_cpu_time(who: UsageWho) -> Option<Duration> {
-    let usage = getrusage(who).ok()?;
+    let usage = getrusage(UsageWho::RUSAGE_SELF).ok()?;
     let micros = (usage.user_time() + usage.system_time()).num_microseconds();
     Some(Duration::from_micros(u64::try_from(micros).ok()?))
 }
