@@ -79,7 +79,8 @@ impl Locklab {
 
     /// Starts a Locklab that only hosts the embedded backends of these strategies.
     pub fn host(cores: &str, strategies: &[&Definition]) -> Result<Self, Cause> {
-        let kinds = strategies.iter().flat_map(|row| [row.backend, row.store.into()]);
+        let kinds =
+            strategies.iter().flat_map(|strategy| [strategy.backend, strategy.store.into()]);
         let kinds: Vec<&str> = kinds.map(Into::into).collect();
         Self::start(cores, &["--embed", &kinds.join(",")], &[])
     }

@@ -24,9 +24,9 @@ pub fn rounds(default: u32) -> Result<u32, Cause> {
 /// The strategies that STRATEGIES names, or else those that `is_default` accepts.
 pub fn strategies(is_default: fn(&Definition) -> bool) -> Result<Vec<&'static Definition>, Cause> {
     let names = text("STRATEGIES");
-    let is_selected = |row: &&Definition| match &names {
-        Some(names) => names.split_whitespace().any(|name| name == row.name),
-        None => is_default(row),
+    let is_selected = |strategy: &&Definition| match &names {
+        Some(names) => names.split_whitespace().any(|name| name == strategy.name),
+        None => is_default(strategy),
     };
     let selected: Vec<&Definition> = Definition::all().filter(is_selected).collect();
     if selected.is_empty() { Err("STRATEGIES names no strategy".into()) } else { Ok(selected) }

@@ -160,22 +160,22 @@ async fn measure(page: Option<&str>) -> Result<u8, Cause> {
 
 /// Connects the clients of a strategy: for each retry policy, one with its own product and one with
 /// a contended product.
-async fn connect_all(locklab: &Locklab, row: &Definition) -> Result<ClientGroup, Cause> {
+async fn connect_all(locklab: &Locklab, strategy: &Definition) -> Result<ClientGroup, Cause> {
     let mut paths = Vec::new();
     for policy in RetryPolicy::VARIANTS {
         let retry = policy.name();
         for product in [retry, "hot"] {
-            let product = format!("soak-{}-{product}", row.name);
-            reset(locklab.address, row, &product).await?;
+            let product = format!("soak-{}-{product}", strategy.name);
+            reset(locklab.address, strategy, &product).await?;
             let retry_query = format!("retry={retry}&base=5ms&cap=100ms&max_retries=1000");
-            paths.push(format!("/purchase?lock={}&product={product}&{retry_query}", row.name));
+            paths.push(format!("/purchase?lock={}&product={product}&{retry_query}", strategy.name));
         }
     }
     let mut client_group = ClientGroup::connect_all(locklab.address, &paths).await?;
     // An uncontended purchase always succeeds.
     let stats = client_group.run_for(Duration::ZERO).await?;
     if stats.sold * 2.0 < stats.responses {
-        return Err(format!("{} does not sell; /strategies says why", row.name).into());
+        return Err(format!("{} does not sell; /strategies says why", strategy.name).into());
     }
     Ok(client_group)
 }

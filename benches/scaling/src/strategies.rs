@@ -62,22 +62,22 @@ pub async fn run(page: Option<&str>) -> Result<(), Cause> {
         Workload::prepare(near.target(), REFERENCE.definition(), "reference", UNCONTENDED).await?;
     let mut all = Vec::new();
     let mut uncontended_workloads = Vec::new();
-    for &row in &strategies {
+    for &strategy in &strategies {
         let mut remote = Vec::new();
         for (number, server) in away.iter().enumerate() {
             remote.push(
-                Workload::prepare(server.target(), row, &format!("away{number}"), HOT).await?,
+                Workload::prepare(server.target(), strategy, &format!("away{number}"), HOT).await?,
             );
         }
         all.push(Results {
-            row,
-            round_trips: row.round_trips,
-            alone: Workload::prepare(near.target(), row, "alone", SINGLE_CLIENT).await?,
-            hot: Workload::prepare(near.target(), row, "hot", HOT).await?,
+            strategy,
+            round_trips: strategy.round_trips,
+            alone: Workload::prepare(near.target(), strategy, "alone", SINGLE_CLIENT).await?,
+            hot: Workload::prepare(near.target(), strategy, "hot", HOT).await?,
             remote,
         });
         uncontended_workloads
-            .push(Workload::prepare(near.target(), row, "many", UNCONTENDED).await?);
+            .push(Workload::prepare(near.target(), strategy, "many", UNCONTENDED).await?);
     }
 
     let long = each.mul_f64(0.08) / LONG_ROUNDS;
@@ -215,15 +215,15 @@ mod tests {
 
     #[test]
     fn the_page_has_the_round_trips_that_the_tests_assert() {
-        let rows =
-            Definition::standard().filter(|row| PAGE.contains(&format!("\n| `{}`", row.name)));
+        let rows = Definition::standard()
+            .filter(|strategy| PAGE.contains(&format!("\n| `{}`", strategy.name)));
         assert!(rows.count() >= 21, "a released strategy has lost its row; run `make bench`");
-        for row in Definition::standard() {
-            let start = format!("| `{}`", row.name);
+        for strategy in Definition::standard() {
+            let start = format!("| `{}`", strategy.name);
             // A new strategy has no row until the next `make bench`.
             let Some(line) = PAGE.lines().find(|line| line.starts_with(&start)) else { continue };
-            let actual = row.round_trips;
-            let needed = row.round_trips_needed;
+            let actual = strategy.round_trips;
+            let needed = strategy.round_trips_needed;
             let end = format!("| {actual} | {needed} |");
             assert!(line.ends_with(&end), "{start} must end with {end}; run `make bench`");
         }

@@ -72,15 +72,16 @@ impl Workload {
     /// workloads of a strategy.
     pub async fn prepare(
         (address, server): (SocketAddr, Pid),
-        row: &Definition,
+        strategy: &Definition,
         label: &str,
         load: Load,
     ) -> Result<Self, Cause> {
-        let name = format!("{}-{label}", row.name);
+        let name = format!("{}-{label}", strategy.name);
         let products: Vec<String> = (0..load.products).map(|it| format!("{name}-{it}")).collect();
-        let retry = if load.products < load.clients { retry_params(row) } else { "retry=none" };
+        let retry =
+            if load.products < load.clients { retry_params(strategy) } else { "retry=none" };
         let path = |product: &String| {
-            let order = format!("lock={}&product={product}&delay=0&wait=30s", row.name);
+            let order = format!("lock={}&product={product}&delay=0&wait=30s", strategy.name);
             format!("/purchase?{order}&max_retries=1000&{retry}")
         };
         let paths = (0..load.clients).map(|client| {
@@ -99,7 +100,8 @@ impl Workload {
         let deadline = Instant::now() + STARTUP;
         loop {
             let warmed_up = async {
-                let resets = stream::iter(&products).map(|product| reset(address, row, product));
+                let resets =
+                    stream::iter(&products).map(|product| reset(address, strategy, product));
                 resets.buffer_unordered(8).try_collect::<()>().await?;
                 workload.run(WARM_UP, Duration::ZERO).await
             };
@@ -189,15 +191,15 @@ pub async fn interleave(
 }
 
 /// Resets a product to more stock than a run can sell.
-pub async fn reset(at: SocketAddr, row: &Definition, product: &str) -> Result<(), Cause> {
-    let path = format!("/reset?lock={}&stock=1000000000&product={product}", row.name);
+pub async fn reset(at: SocketAddr, strategy: &Definition, product: &str) -> Result<(), Cause> {
+    let path = format!("/reset?lock={}&stock=1000000000&product={product}", strategy.name);
     let (status, reason) = http_client::ask(at, Method::GET, &path).await?;
     if status.is_success() { Ok(()) } else { Err(String::from_utf8_lossy(&reason).into()) }
 }
 
 /// The retry policy on a hot key.
-fn retry_params(row: &Definition) -> &'static str {
-    match row.family() {
+fn retry_params(strategy: &Definition) -> &'static str {
+    match strategy.family() {
         Family::Lock => "retry=notify",
         Family::LockFree => "retry=jitter&base=2ms&cap=20ms",
     }

@@ -337,10 +337,10 @@ fn faults(
     if !faults.is_empty() || mistake.is_some() {
         require_admin(app.admin_token.as_deref(), headers)?;
     }
-    let row = strategy.definition();
-    if let Some(fault) = faults.iter().find(|fault| !row.steps.contains(&fault.step)) {
-        let steps: Vec<&str> = row.steps.iter().map(|step| step.name()).collect();
-        let name = row.name;
+    let definition = strategy.definition();
+    if let Some(fault) = faults.iter().find(|fault| !definition.steps.contains(&fault.step)) {
+        let steps: Vec<&str> = definition.steps.iter().map(|step| step.name()).collect();
+        let name = definition.name;
         let step = fault.step.name();
         let steps = steps.join(", ");
         let valid = format!("a fault at one of these steps: {steps}");

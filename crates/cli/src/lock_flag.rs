@@ -22,13 +22,13 @@ pub(super) enum StrategyFilter {
 }
 
 impl StrategyFilter {
-    fn accepts(self, row: &Definition) -> bool {
+    fn accepts(self, strategy: &Definition) -> bool {
         match self {
             Self::Any => true,
-            Self::SellsCarts => row.sells_carts(),
-            Self::RedisLock => row.has_redis_lock(),
+            Self::SellsCarts => strategy.sells_carts(),
+            Self::RedisLock => strategy.has_redis_lock(),
             Self::FixedTtl => {
-                matches!(row.expected, Expected::ExactWithinTtl | Expected::OversellsOrSticks)
+                matches!(strategy.expected, Expected::ExactWithinTtl | Expected::OversellsOrSticks)
             }
         }
     }

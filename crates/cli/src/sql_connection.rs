@@ -65,9 +65,9 @@ impl DatabaseArgs {
 /// `--waiter-limit` applies.
 #[must_use]
 pub fn waits_on_connection(strategy: StrategyId) -> bool {
-    let row = strategy.definition();
-    match row.has_lock() {
-        true => matches!(row.backend, Backend::Postgres | Backend::MySql),
-        false => row.locks_rows(),
+    let definition = strategy.definition();
+    match definition.has_lock() {
+        true => matches!(definition.backend, Backend::Postgres | Backend::MySql),
+        false => definition.locks_rows(),
     }
 }

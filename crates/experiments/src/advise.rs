@@ -280,15 +280,15 @@ fn suitable_strategies_part(assessments: &[(StrategyId, Fit)]) -> Part {
     let mut guarantees = Vec::new();
     for (id, assessment) in assessments {
         let Ok(reason) = assessment else { continue };
-        let row = id.definition();
-        let kind = match row.family() {
+        let definition = id.definition();
+        let kind = match definition.family() {
             Family::Lock => "lock",
-            Family::LockFree if row.locks_rows() => "row lock",
+            Family::LockFree if definition.locks_rows() => "row lock",
             Family::LockFree => "no lock",
         };
-        reasons.push([row.name, kind, reason].map(str::to_owned).to_vec());
-        let expected = row.expected.description();
-        guarantees.push([row.name, expected, row.fails].map(str::to_owned).to_vec());
+        reasons.push([definition.name, kind, reason].map(str::to_owned).to_vec());
+        let expected = definition.expected.description();
+        guarantees.push([definition.name, expected, definition.fails].map(str::to_owned).to_vec());
     }
     if reasons.is_empty() {
         return Part::new("fitting", "No strategy fits");

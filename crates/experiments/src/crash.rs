@@ -38,14 +38,16 @@ enum ReleasedBy {
 
 impl ReleasedBy {
     fn of(strategy: StrategyId) -> Self {
-        let row = strategy.definition();
-        match row.expected {
+        let definition = strategy.definition();
+        match definition.expected {
             Expected::Oversells | Expected::ExactOnOneServer => Self::NotHeld,
             Expected::ExactWhileConnected => Self::Connection,
-            _ if row.family() == Family::LockFree && row.locks_rows() => Self::Connection,
-            _ if row.steps.contains(&Step::Enqueue) => Self::Session,
-            _ if row.family() == Family::LockFree => Self::NotHeld,
-            _ if row.backend == Backend::ZooKeeper => Self::Session,
+            _ if definition.family() == Family::LockFree && definition.locks_rows() => {
+                Self::Connection
+            }
+            _ if definition.steps.contains(&Step::Enqueue) => Self::Session,
+            _ if definition.family() == Family::LockFree => Self::NotHeld,
+            _ if definition.backend == Backend::ZooKeeper => Self::Session,
             _ => Self::Ttl,
         }
     }

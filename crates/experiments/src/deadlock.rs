@@ -58,9 +58,9 @@ enum DeadlockBreaker {
 
 impl DeadlockBreaker {
     fn of(strategy: StrategyId) -> Self {
-        let row = strategy.definition();
-        match (row.family(), row.expected) {
-            (Family::LockFree, _) if row.locks_rows() => Self::Database,
+        let definition = strategy.definition();
+        match (definition.family(), definition.expected) {
+            (Family::LockFree, _) if definition.locks_rows() => Self::Database,
             (Family::LockFree, _) | (_, Expected::Oversells | Expected::ExactOnOneServer) => {
                 Self::Nothing
             }

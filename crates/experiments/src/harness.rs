@@ -64,7 +64,8 @@ impl Harness {
         records: u32,
     ) -> Result<Self, ScenarioError> {
         let rows = strategies.iter().map(|id| id.definition());
-        let needed: Vec<Backend> = rows.flat_map(|row| [row.backend, row.store.into()]).collect();
+        let needed: Vec<Backend> =
+            rows.flat_map(|strategy| [strategy.backend, strategy.store.into()]).collect();
         let embeds = needed.iter().copied().map(Embed::of).collect();
         let mut config = config.clone().keeping(records.saturating_mul(2)).embedding(embeds);
         // A user's own strategy may use any client that is configured.

@@ -41,14 +41,14 @@ pub async fn run(context: &RunContext, args: &LeaderArgs) -> Result<LabReport, S
 }
 
 fn title(strategy: StrategyId) -> String {
-    let row = strategy.definition();
+    let definition = strategy.definition();
     let backend = strategy.definition().backend_name();
     let renewed = if strategy == StrategyId::Fenced { " with renewal" } else { "" };
-    let tokens = match row.has_fencing_token() {
+    let tokens = match definition.has_fencing_token() {
         true => "with fencing tokens",
         false => "without fencing tokens (control)",
     };
-    format!("`{}`{renewed}: leader election on {backend}, {tokens}", row.name)
+    format!("`{}`{renewed}: leader election on {backend}, {tokens}", definition.name)
 }
 
 /// Runs and checks elections. After a signal, only completed rounds are checked.

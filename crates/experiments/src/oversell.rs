@@ -115,7 +115,7 @@ async fn sell(
         processes,
         work,
         ttl,
-        patience: retry,
+        retry,
         mistake: args.mistake,
     };
     let name = lock.name();

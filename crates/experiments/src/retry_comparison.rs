@@ -122,7 +122,7 @@ fn race(args: &RetryArgs, lock: StrategyId, policy: RetryPolicy) -> Race {
         work,
         ttl,
         mistake: None,
-        patience: RetryOptions { policy, base, cap, max_retries, wait, ..RetryOptions::default() },
+        retry: RetryOptions { policy, base, cap, max_retries, wait, ..RetryOptions::default() },
     }
 }
 

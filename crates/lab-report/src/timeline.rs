@@ -215,9 +215,9 @@ fn read_marks<'a>(trace: &'a Trace<'_>) -> impl Iterator<Item = Mark> + 'a {
 /// from sending the atomic statement, until the reply.
 fn lock_free_lane(tally: &Tally, sales: &BTreeMap<i64, u64>, trace: &Trace<'_>) -> Option<Lane> {
     let (invoked, _) = trace.invoked()?;
-    let row = invoked.origin.lock.parse::<StrategyId>().ok()?.definition();
-    let is_alone = row.steps.contains(&Step::Take) || row.locks_rows();
-    if row.family() != Family::LockFree || !is_alone {
+    let definition = invoked.origin.lock.parse::<StrategyId>().ok()?.definition();
+    let is_alone = definition.steps.contains(&Step::Take) || definition.locks_rows();
+    if definition.family() != Family::LockFree || !is_alone {
         return None;
     }
     let span = |from_ns, until_ns| Span { from_ns, until_ns, shade: Shade::Granted };

@@ -265,18 +265,20 @@ impl Shop {
 
     /// Returns the stock of an order, unless a backend is reachable but would break the guarantee.
     fn check_backends(&self, order: &Order) -> Result<&dyn Stock, BackendError> {
-        let row = order.strategy.definition();
+        let definition = order.strategy.definition();
         let stock = self.stock(order.store())?;
         stock.fit(&order.items)?;
         // An SQL store does not check the Redis of its lock, which may be about to evict keys.
-        if row.store != Store::Redis
-            && row.backend == Backend::Redis
+        if definition.store != Store::Redis
+            && definition.backend == Backend::Redis
             && order.strategy.definition().own_backend.is_none()
-            && row.expected != Expected::ExactInLayers
+            && definition.expected != Expected::ExactInLayers
             && order.mistake != Some(Mistake::FailOpen)
         {
             for Item { product, .. } in &order.items {
-                self.backends.redis.ensure_healthy(&format!("{}/{product}", row.store.name()))?;
+                self.backends
+                    .redis
+                    .ensure_healthy(&format!("{}/{product}", definition.store.name()))?;
             }
         }
         Ok(stock)

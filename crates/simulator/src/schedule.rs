@@ -218,12 +218,13 @@ impl Case {
     }
 
     fn buyer(&self, rng: &mut SmallRng) -> Buyer {
-        let row = self.strategy.definition();
+        let definition = self.strategy.definition();
         let policies =
             [RetryPolicy::Fixed, RetryPolicy::Jitter, RetryPolicy::Notify, RetryPolicy::Fifo];
         // Under these, work may outlast the TTL: the sale succeeds, or at least violates nothing.
-        let is_fenced = row.has_fencing_token() && !self.is_calm();
-        let tolerates_long_work = row.renews_leases || row.extends_leases || is_fenced;
+        let is_fenced = definition.has_fencing_token() && !self.is_calm();
+        let tolerates_long_work =
+            definition.renews_leases || definition.extends_leases || is_fenced;
         let max_work_ms = match rng.random_range(0..4) {
             0 if tolerates_long_work => 2 * TTL.as_millis() as u64,
             // A lease lasts for one such buyer, but not for two who share it.
@@ -231,7 +232,7 @@ impl Case {
             _ => 50,
         };
         // By then, nodes that lost their data vote again.
-        let arrives_late = row.backend == Backend::Redlock && rng.random_ratio(1, 4);
+        let arrives_late = definition.backend == Backend::Redlock && rng.random_ratio(1, 4);
         let mut buyer = Buyer {
             process: rng.random_range(0..self.processes),
             comes_ms: rng.random_range(0..=if arrives_late { 6_000 } else { 200 }),
@@ -241,9 +242,9 @@ impl Case {
             fault: None,
             seed: rng.random(),
         };
-        let step = row.steps.choose(rng).copied().unwrap_or(Step::Write);
+        let step = definition.steps.choose(rng).copied().unwrap_or(Step::Write);
         if self.has(FaultKind::Unheard) && rng.random_ratio(1, 4) {
-            let first = row.steps.iter().find(|step| step.has_reply());
+            let first = definition.steps.iter().find(|step| step.has_reply());
             buyer.fault = first.map(|step| Fault { action: Action::DropReply, step: *step });
         }
         if self.has(FaultKind::Pauses) && rng.random_ratio(1, 2) {

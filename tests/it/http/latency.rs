@@ -93,11 +93,12 @@ async fn each_backend_gets_its_own_latency() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::full(&["--latency=0", "--redlock-timeout=5s"]).await;
     for backend in ["redlock", "etcd", "zookeeper", "postgres", "mysql"] {
-        let row = Definition::all().find(|row| <&str>::from(row.backend) == backend).unwrap();
+        let strategy =
+            Definition::all().find(|strategy| <&str>::from(strategy.backend) == backend).unwrap();
         // The first purchase also opens connections.
-        assert_delayed(&server, row.name, Duration::ZERO).await;
+        assert_delayed(&server, strategy.name, Duration::ZERO).await;
         server.post(&format!("/latency?{backend}=100ms&for=5m")).await.with_status(200);
-        assert_delayed(&server, row.name, Duration::from_millis(100)).await;
+        assert_delayed(&server, strategy.name, Duration::from_millis(100)).await;
         assert_eq!(total(&server.get("/metrics").await.text, GAUGE), 0.1);
         server.post(&format!("/latency?{backend}=0&for=0")).await.with_status(200);
     }

@@ -111,13 +111,14 @@ async fn late_renewal_does_not_restore_a_released_lock() {
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn a_purchase_dropped_during_a_renewal_leaves_no_lock() {
-    let renewed = Definition::all().filter(|row| row.expected == Expected::ExactWhileRenewed);
+    let renewed =
+        Definition::all().filter(|strategy| strategy.expected == Expected::ExactWhileRenewed);
     let product = Product::default();
-    let tasks = renewed.flat_map(|row| MODES.map(|mode| (row, mode)));
-    let tasks = tasks.map(async |(row, mode)| {
+    let tasks = renewed.flat_map(|strategy| MODES.map(|mode| (strategy, mode)));
+    let tasks = tasks.map(async |(strategy, mode)| {
         let redis = Redis::start().await;
         let proxy = Proxy::start(&redis.url()).await;
-        let mut harness = LockHarness::with_url(redis, proxy.url(), row.name, mode).await;
+        let mut harness = LockHarness::with_url(redis, proxy.url(), strategy.name, mode).await;
         let shop = harness.shop();
         shop.reset(&product, 1, None).await.unwrap();
         // It is renewed after a third of that, and must still be there when it is looked for.
@@ -134,7 +135,7 @@ async fn a_purchase_dropped_during_a_renewal_leaves_no_lock() {
         let is_held: bool = harness.backends.redis.send(&["PERSIST", "lock:default"]).await;
         assert!(is_held, "nothing has arrived yet");
         proxy.drain().await;
-        assert_eq!(harness.count_leaked(vec![product.clone()]).await, 0, "{}", row.name);
+        assert_eq!(harness.count_leaked(vec![product.clone()]).await, 0, "{}", strategy.name);
     });
     join_all(tasks).await;
 }
@@ -288,14 +289,14 @@ async fn relay_on_this_thread(url: &str) -> String {
 /// Whether a lease, and what it is renewed to, ends by the time at which the answer began to be
 /// waited for.
 async fn lease_starts_at_request(harness: &LockHarness) -> bool {
-    let row = harness.strategy.definition();
+    let definition = harness.strategy.definition();
     let claim = harness.claim(&Product::default());
-    let lasts = if row.backend == Backend::Redlock { validity(TTL) } else { TTL };
+    let lasts = if definition.backend == Backend::Redlock { validity(TTL) } else { TTL };
     let (attempt, sent) = with_send_time(harness.lock.attempt(&claim)).await;
-    let Ok(Attempt::Granted(grant)) = attempt else { panic!("{}: {attempt:?}", row.name) };
-    assert_eq!(grant.is_renewed(), row.renews_leases, "{}", row.name);
+    let Ok(Attempt::Granted(grant)) = attempt else { panic!("{}: {attempt:?}", definition.name) };
+    assert_eq!(grant.is_renewed(), definition.renews_leases, "{}", definition.name);
     let mut is_before = grant.deadline.unwrap() <= sent + lasts;
-    if grant.is_renewed() || row.backend == Backend::Redlock {
+    if grant.is_renewed() || definition.backend == Backend::Redlock {
         let (renewed, sent) = with_send_time(harness.lock.renew(&claim)).await;
         is_before &= renewed.unwrap().unwrap() <= sent + lasts;
     }

@@ -36,16 +36,16 @@ async fn assert_every_strategy_sells(redis_mode: &str) {
     let backends = Backends::start().await;
     let (server, proxies) = backends.server_behind_proxies(&["--redis-mode", redis_mode]).await;
     let query = |lock| format!("product={lock}&lock={lock}&ttl=60s&wait=30s");
-    for row in Definition::all() {
-        server.wait_until_available(row.name).await;
-        server.reset_for(row.name, row.name, 100).await;
+    for strategy in Definition::all() {
+        server.wait_until_available(strategy.name).await;
+        server.reset_for(strategy.name, strategy.name, 100).await;
         // Fills the pools.
-        server.race(3, &query(row.name)).await;
+        server.race(3, &query(strategy.name)).await;
     }
     join_all(proxies.iter().map(|(backend, proxy)| drop_idle(*backend, proxy))).await;
-    let failures = join_all(Definition::all().map(async |row| {
-        let reply = server.post(&format!("/purchase?{}", query(row.name))).await;
-        (reply.outcome() != "sold").then(|| format!("{}: {}", row.name, reply.text))
+    let failures = join_all(Definition::all().map(async |strategy| {
+        let reply = server.post(&format!("/purchase?{}", query(strategy.name))).await;
+        (reply.outcome() != "sold").then(|| format!("{}: {}", strategy.name, reply.text))
     }));
     let failures: Vec<String> = failures.await.into_iter().flatten().collect();
     assert!(failures.is_empty(), "{}", failures.join("\n"));

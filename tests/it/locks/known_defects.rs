@@ -107,8 +107,10 @@ use locklab_shop::{
 /// The locks that are a key in Redis.
 fn redis_locks() -> impl Iterator<Item = (&'static str, Expected)> {
     let elsewhere = [Expected::Oversells, Expected::ExactOnOneServer];
-    let locks = redis_strategies().filter(|row| row.family() == Family::Lock);
-    locks.map(|row| (row.name, row.expected)).filter(move |(_, it)| !elsewhere.contains(it))
+    let locks = redis_strategies().filter(|strategy| strategy.family() == Family::Lock);
+    locks
+        .map(|strategy| (strategy.name, strategy.expected))
+        .filter(move |(_, it)| !elsewhere.contains(it))
 }
 
 /// The tests that the table above names are there, and are tests.

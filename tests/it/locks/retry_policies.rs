@@ -23,14 +23,14 @@ use crate::support::{
 
 /// The locks that a purchase can hold.
 fn locks() -> impl Iterator<Item = &'static Definition> {
-    Definition::all().filter(|row| row.has_lock())
+    Definition::all().filter(|strategy| strategy.has_lock())
 }
 
 /// Whether the simulator can run a strategy.
-fn is_simulated(row: &Definition) -> bool {
-    !row.id.is_added()
-        && row.store == Store::Redis
-        && matches!(row.backend, Backend::Redis | Backend::Redlock)
+fn is_simulated(strategy: &Definition) -> bool {
+    !strategy.id.is_added()
+        && strategy.store == Store::Redis
+        && matches!(strategy.backend, Backend::Redis | Backend::Redlock)
 }
 
 /// Simultaneous purchases at one simulated process, which must all succeed with this policy.
@@ -151,12 +151,12 @@ async fn retry_limit_holds_for_the_whole_purchase() {
 #[tokio::test(start_paused = true)]
 async fn a_release_wakes_one_waiter() {
     const BUYERS: usize = 40;
-    for row in locks().filter(|row| is_simulated(row)) {
-        let shops = SimulatedShops::with_stock(row.id, BUYERS as u64).await;
+    for strategy in locks().filter(|strategy| is_simulated(strategy)) {
+        let shops = SimulatedShops::with_stock(strategy.id, BUYERS as u64).await;
         let receipts = sell_to_all(&shops, 0, BUYERS, RetryPolicy::Notify).await;
         let retries: usize = receipts.iter().map(|receipt| receipt.retries as usize).sum();
         // One retry after subscribing, and a few after releases. Waking all would take 40² / 2.
-        assert!(retries <= 7 * BUYERS, "{}: {retries} retries", row.name);
+        assert!(retries <= 7 * BUYERS, "{}: {retries} retries", strategy.name);
     }
 }
 
@@ -167,7 +167,7 @@ async fn a_release_wakes_one_waiter() {
 async fn a_release_wakes_one_waiter_on_real_backends() {
     const BUYERS: usize = 24;
     let server = Server::full(&[]).await;
-    for lock in locks().filter(|row| !is_simulated(row)).map(|row| row.name) {
+    for lock in locks().filter(|strategy| !is_simulated(strategy)).map(|strategy| strategy.name) {
         server.reset_for(lock, lock, BUYERS as u64).await;
         let retry_query = "retry=notify&wait=60s&max_retries=1000&ttl=60s";
         let replies =
@@ -181,14 +181,16 @@ async fn a_release_wakes_one_waiter_on_real_backends() {
 /// A crashed holder sends no notification. The expiry of its lease ends the wait instead.
 #[tokio::test(start_paused = true)]
 async fn the_ttl_of_a_dead_holder_ends_the_wait() {
-    for row in locks().filter(|row| is_simulated(row) && row.id != StrategyId::Mutex) {
+    for strategy in
+        locks().filter(|strategy| is_simulated(strategy) && strategy.id != StrategyId::Mutex)
+    {
         for policy in [RetryPolicy::Notify, RetryPolicy::Fifo] {
-            let shops = SimulatedShops::with_stock(row.id, 1).await;
+            let shops = SimulatedShops::with_stock(strategy.id, 1).await;
             let faults = shops.fault("crash@after-acquire");
             shops.buy(Order { faults, ..shops.order(4_000, 1) }, Outcome::Error).await;
             let next = sell_to_all(&shops, 1, 1, policy).await.remove(0);
             let is_prompt = (ms(3_900)..ms(4_100)).contains(&next.wait);
-            assert!(is_prompt && next.retries <= 3, "{}, {policy:?}: {next:?}", row.name);
+            assert!(is_prompt && next.retries <= 3, "{}, {policy:?}: {next:?}", strategy.name);
         }
     }
 }
@@ -199,8 +201,8 @@ async fn the_ttl_of_a_dead_holder_ends_the_wait() {
 #[cfg(feature = "slow-tests")]
 async fn the_ttl_of_a_dead_holder_ends_the_wait_on_real_backends() {
     let server = Server::full(&[]).await;
-    let real = locks().filter(|row| !is_simulated(row));
-    let tasks = real.flat_map(|row| ["notify", "fifo"].map(|retry| (row.name, retry)));
+    let real = locks().filter(|strategy| !is_simulated(strategy));
+    let tasks = real.flat_map(|strategy| ["notify", "fifo"].map(|retry| (strategy.name, retry)));
     let tasks = tasks.map(async |(lock, retry)| {
         let product = format!("{lock}-{retry}");
         server.reset_for(lock, &product, 1).await;
@@ -236,8 +238,8 @@ async fn fifo_serves_in_arrival_order() {
     const BUYERS: usize = 6;
     let backends = Backends::start().await;
     let server = backends.server(&[]);
-    for row in locks() {
-        let lock = row.name;
+    for strategy in locks() {
+        let lock = strategy.name;
         server.reset_for(lock, lock, BUYERS as u64 + 1).await;
         let buy = format!("/purchase?product={lock}&lock={lock}&ttl=60s");
         let holder = server.hold(&buy, "work").await;
@@ -253,7 +255,7 @@ async fn fifo_serves_in_arrival_order() {
         }
         assert_sold(&server.audit(lock).await, BUYERS + 1);
         // A hand-over needs half a lease: 3 s under ZooKeeper, which a stall can use up.
-        let min = if row.backend == Backend::ZooKeeper { BUYERS - 2 } else { BUYERS - 1 };
+        let min = if strategy.backend == Backend::ZooKeeper { BUYERS - 2 } else { BUYERS - 1 };
         let series = format!("locklab_lock_hand_overs_total{{lock=\"{lock}\"}}");
         let hand_overs = server.metric(&series).await as usize;
         assert!((min..BUYERS).contains(&hand_overs), "{lock}: {hand_overs} hand-overs");
@@ -270,7 +272,7 @@ async fn fifo_serves_in_arrival_order() {
 #[cfg(feature = "slow-tests")]
 async fn disconnected_fifo_waiter_blocks_no_one() {
     let server = Server::full(&[]).await;
-    for lock in locks().map(|row| row.name) {
+    for lock in locks().map(|strategy| strategy.name) {
         server.reset_for(lock, lock, 9).await;
         let buy = format!("/purchase?product={lock}&lock={lock}&ttl=60s");
         let holder = server.hold(&buy, "work").await;

@@ -110,37 +110,37 @@ fn strategy(module: &str) -> &'static Definition {
 }
 
 /// Starts servers, and only the backends that the strategy needs.
-async fn deploy<const SERVERS: usize>(row: &Definition) -> (Backends, [Server; SERVERS]) {
-    let backends = match shared_servers::servers(&[row.name]).await {
+async fn deploy<const SERVERS: usize>(strategy: &Definition) -> (Backends, [Server; SERVERS]) {
+    let backends = match shared_servers::servers(&[strategy.name]).await {
         Some(backends) => backends,
         None => Backends::redis_only(Redis::start().await),
     };
     let servers = [(); SERVERS].map(|()| backends.server(&[]));
     for server in &servers {
-        server.wait_until_available(row.name).await;
+        server.wait_until_available(strategy.name).await;
     }
     (backends, servers)
 }
 
-async fn on_one_server(row: &Definition) {
-    let (_backends, [server]) = deploy(row).await;
-    sell_one_unit(&server, &[row]).await;
-    conserve_units(&server, &[row]).await;
+async fn on_one_server(strategy: &Definition) {
+    let (_backends, [server]) = deploy(strategy).await;
+    sell_one_unit(&server, &[strategy]).await;
+    conserve_units(&server, &[strategy]).await;
 }
 
-async fn on_two_servers(row: &Definition) {
-    let (_backends, servers) = deploy(row).await;
-    sell_one_unit_at_both(&servers, &[row]).await;
+async fn on_two_servers(strategy: &Definition) {
+    let (_backends, servers) = deploy(strategy).await;
+    sell_one_unit_at_both(&servers, &[strategy]).await;
 }
 
-async fn after_lease_expiry(row: &Definition) {
-    let (backends, servers) = deploy(row).await;
-    assert_lease_loss_outcome(&backends, &servers, row).await;
+async fn after_lease_expiry(strategy: &Definition) {
+    let (backends, servers) = deploy(strategy).await;
+    assert_lease_loss_outcome(&backends, &servers, strategy).await;
 }
 
-async fn during_long_work(row: &Definition) {
-    let (backends, servers) = deploy(row).await;
-    renew_during_long_work(&backends, &servers, row).await;
+async fn during_long_work(strategy: &Definition) {
+    let (backends, servers) = deploy(strategy).await;
+    renew_during_long_work(&backends, &servers, strategy).await;
 }
 
 /// Added strategies need no entry in `contract!`.
@@ -148,23 +148,23 @@ async fn during_long_work(row: &Definition) {
 async fn added_strategies_keep_their_guarantees() {
     let added = Vec::from_iter(StrategyId::all().filter(|it| it.is_added()));
     assert!(!added.is_empty());
-    for row in added.into_iter().map(StrategyId::definition) {
-        on_one_server(row).await;
-        on_two_servers(row).await;
-        if row.has_lock() && row.expected != Expected::ExactOnOneServer {
-            after_lease_expiry(row).await;
+    for strategy in added.into_iter().map(StrategyId::definition) {
+        on_one_server(strategy).await;
+        on_two_servers(strategy).await;
+        if strategy.has_lock() && strategy.expected != Expected::ExactOnOneServer {
+            after_lease_expiry(strategy).await;
         }
-        if row.renews_leases {
-            during_long_work(row).await;
+        if strategy.renews_leases {
+            during_long_work(strategy).await;
         }
     }
 }
 
 #[test]
 fn every_strategy_has_its_contract_tests() {
-    for row in StrategyId::standard().map(StrategyId::definition) {
-        let module = row.name.replace('-', "_");
-        let entry = (module.as_str(), row.expected);
+    for strategy in StrategyId::standard().map(StrategyId::definition) {
+        let module = strategy.name.replace('-', "_");
+        let entry = (module.as_str(), strategy.expected);
         assert!(TESTED.contains(&entry), "add {entry:?} to `contract!`");
     }
     assert_eq!(TESTED.len(), StrategyId::standard().count());
@@ -175,12 +175,12 @@ fn every_strategy_has_its_contract_tests() {
 #[tokio::test(start_paused = true)]
 async fn work_longer_than_the_ttl_oversells() {
     let past_ttl = [Expected::ExactWithinTtl, Expected::OversellsOrSticks];
-    for row in StrategyId::standard()
+    for strategy in StrategyId::standard()
         .map(StrategyId::definition)
         .filter(|it| past_ttl.contains(&it.expected))
     {
-        let name = row.name;
-        let shops = SimulatedShops::with_stock(row.id, 1).await;
+        let name = strategy.name;
+        let shops = SimulatedShops::with_stock(strategy.id, 1).await;
         let second = after(5_000, async || shops.buy_from(1, shops.order(4_000, 1), Sold).await);
         let (first, second) = tokio::join!(shops.buy(shops.order(4_000, 12_000), Sold), second);
         assert!(first.violation.is_some() && second.violation.is_none(), "{first:?} {second:?}");

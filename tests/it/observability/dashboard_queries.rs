@@ -143,8 +143,8 @@ fn guarantees_are_shown_in_words() {
     let dashboards = Dashboard::all();
     let strategies = dashboards.iter().find(|it| it.file == "strategies.json").unwrap();
     let mappings = column_property(strategies.panels()[0], "Guarantee", "mappings").unwrap();
-    for row in Definition::all() {
-        let label: &str = row.expected.into();
+    for strategy in Definition::all() {
+        let label: &str = strategy.expected.into();
         let words = text(&mappings[0]["options"][label], "text");
         assert!(!words.is_empty() && !words.contains('_'), "{label}: {words:?}");
     }

@@ -101,13 +101,17 @@ async fn only_configured_backends_have_series() {
         value(&text, "locklab_strategy_available{lock=\"safe\"}") == 1.0
     })
     .await;
-    for row in Definition::all() {
-        let is_redis_only = [row.store.into(), row.backend] == [Backend::Redis; 2];
-        let label = format!("lock=\"{}\"", row.name);
+    for strategy in Definition::all() {
+        let is_redis_only = [strategy.store.into(), strategy.backend] == [Backend::Redis; 2];
+        let label = format!("lock=\"{}\"", strategy.name);
         let series = text.lines().filter(|line| line.contains(&label)).count();
-        assert!(if is_redis_only { series > 10 } else { series == 1 }, "{}: {series}", row.name);
+        assert!(
+            if is_redis_only { series > 10 } else { series == 1 },
+            "{}: {series}",
+            strategy.name
+        );
         let available = value(&text, &format!("locklab_strategy_available{{{label}}}"));
-        assert_eq!(available, f64::from(u8::from(is_redis_only)), "{}", row.name);
+        assert_eq!(available, f64::from(u8::from(is_redis_only)), "{}", strategy.name);
     }
     assert!(!text.contains("backend=\"postgres") && !text.contains("backend=\"redlock"), "{text}");
     assert_eq!(value(&text, "locklab_redlock_voters"), 0.0, "panels have always asked for it");

@@ -242,7 +242,7 @@ async fn default_product_is_created_after_a_lost_command() {
 async fn flushed_scripts_are_reloaded() {
     let backends = Backends::start().await;
     let server = backends.server(&[]);
-    for lock in Definition::all().map(|row| row.name) {
+    for lock in Definition::all().map(|strategy| strategy.name) {
         server.reset_for(lock, lock, 1).await;
         let () = backends.redis.send(&["SCRIPT", "FLUSH", "SYNC"]).await;
         server

@@ -43,10 +43,11 @@ async fn end_connections(redis: &Redis) {
 
 /// Every strategy sells that needs no servers but these, and its waiters are woken.
 async fn assert_all_sell(server: &Server, redis: &Redis, backends: &[Backend]) {
-    let is_selected =
-        |row: &&Definition| row.store == Store::Redis && backends.contains(&row.backend);
-    for row in Definition::all().filter(is_selected) {
-        let name = row.name;
+    let is_selected = |strategy: &&Definition| {
+        strategy.store == Store::Redis && backends.contains(&strategy.backend)
+    };
+    for strategy in Definition::all().filter(is_selected) {
+        let name = strategy.name;
         server.reset(name, 5).await;
         server
             .post(&format!("/purchase?product={name}&lock={name}&ttl=60s"))

@@ -286,9 +286,11 @@ async fn hold_times_are_read_from_a_history() {
 #[test]
 fn bad_input_is_rejected_with_its_line_number() {
     let past_ttl = [Expected::ExactWithinTtl, Expected::OversellsOrSticks];
-    let rows = Definition::all().filter(|row| past_ttl.contains(&row.expected));
-    let locks =
-        format!("[possible values: {}]", Vec::from_iter(rows.map(|row| row.name)).join(", "));
+    let rows = Definition::all().filter(|strategy| past_ttl.contains(&strategy.expected));
+    let locks = format!(
+        "[possible values: {}]",
+        Vec::from_iter(rows.map(|strategy| strategy.name)).join(", ")
+    );
     for (flags, input, detail) in [
         (&["--holds", "-"][..], "12ms\nsoon\n", "line 2 (\"soon\"): expected a positive duration"),
         (&["--holds", "-"], "", "contains no hold times"),

@@ -117,11 +117,11 @@ fn release(requests: impl IntoIterator<Item = Request>) {
     }
 }
 
-async fn units_sold(backends: &Backends, row: &Definition) -> usize {
-    let sql = format!("SELECT sold FROM locklab_products WHERE product = '{}'", row.name);
-    let sold: i64 = match row.store {
+async fn units_sold(backends: &Backends, strategy: &Definition) -> usize {
+    let sql = format!("SELECT sold FROM locklab_products WHERE product = '{}'", strategy.name);
+    let sold: i64 = match strategy.store {
         Store::Redis => {
-            backends.redis.send(&["HGET", &format!("ledger:{}", row.name), "sold"]).await
+            backends.redis.send(&["HGET", &format!("ledger:{}", strategy.name), "sold"]).await
         }
         Store::Postgres => backends.postgres.fetch(&sql).await,
         Store::MySql => backends.mysql.fetch(&sql).await,
@@ -130,16 +130,21 @@ async fn units_sold(backends: &Backends, row: &Definition) -> usize {
 }
 
 /// Races [`CLIENTS`] purchases, and returns the rounds between their sales.
-async fn race(backends: &Backends, server: &Server, gate: &Gate, row: &Definition) -> Vec<usize> {
-    let lock = row.name;
+async fn race(
+    backends: &Backends,
+    server: &Server,
+    gate: &Gate,
+    strategy: &Definition,
+) -> Vec<usize> {
+    let lock = strategy.name;
     server.reset_for(lock, lock, 100).await;
-    let retry = if row.family() == Family::Lock { "notify&cap=60s" } else { "fixed&base=1ms" };
+    let retry = if strategy.family() == Family::Lock { "notify&cap=60s" } else { "fixed&base=1ms" };
     let query = format!("product={lock}&lock={lock}&delay=0&ttl=60s&wait=60s&retry={retry}");
     let mut sold_in = Vec::new();
     let rounds = async {
         for round in 0.. {
             let requests = gate.next_round().await;
-            sold_in.resize(units_sold(backends, row).await, round);
+            sold_in.resize(units_sold(backends, strategy).await, round);
             release(requests);
             if sold_in.len() == CLIENTS {
                 break;
@@ -161,13 +166,18 @@ fn documented(lock: &str) -> Option<usize> {
     cells.split(' ').next()?.parse().ok()
 }
 
-async fn assert_documented(backends: &Backends, server: &Server, gate: &Gate, row: &Definition) {
-    let lock = row.name;
+async fn assert_documented(
+    backends: &Backends,
+    server: &Server,
+    gate: &Gate,
+    strategy: &Definition,
+) {
+    let lock = strategy.name;
     server.wait_until_available(lock).await;
     let expected = documented(lock);
     let mut frequencies: BTreeMap<usize, usize> = BTreeMap::new();
     for _ in 0..RACES_MAX {
-        for rounds in race(backends, server, gate, row).await {
+        for rounds in race(backends, server, gate, strategy).await {
             *frequencies.entry(rounds).or_default() += 1;
         }
         let Some(expected) = expected else { break };
@@ -192,8 +202,8 @@ async fn every_strategy_takes_its_documented_round_trips_on_a_hot_key() {
         let flags = backends.flags_through(async |_, address| gate.proxy(address).await).await;
         let flags: Vec<&str> = flags.iter().map(String::as_str).chain(["--history=0"]).collect();
         let server = Server::start_async(&flags).await;
-        for row in Definition::all().filter(|row| row.store == store) {
-            assert_documented(backends, &server, &gate, row).await;
+        for strategy in Definition::all().filter(|strategy| strategy.store == store) {
+            assert_documented(backends, &server, &gate, strategy).await;
         }
     }))
     .await;

@@ -38,16 +38,16 @@ use crate::support::{
 async fn purchase_from_before_a_reset_cannot_sell_new_stock() {
     let backends = Backends::start().await;
     let lab = open(&backends).await;
-    for row in Definition::all().filter(|it| it.family() == Family::Lock) {
-        let product = product(&lab, row.id, 7).await;
+    for strategy in Definition::all().filter(|it| it.family() == Family::Lock) {
+        let product = product(&lab, strategy.id, 7).await;
         // Other holders pause after their last check, so no renewal detects the reset first.
-        let is_session_lock = row.expected == Expected::ExactWhileConnected;
+        let is_session_lock = strategy.expected == Expected::ExactWhileConnected;
         let pause = if is_session_lock { "pause:60s@work" } else { PAUSE };
-        let purchase = paused(&lab, row.id, &product, &[pause]).await;
-        let mut reset = lab.shop().reset(&product, 3, Some(row.id));
-        let receipt = if row.locks_rows() {
+        let purchase = paused(&lab, strategy.id, &product, &[pause]).await;
+        let mut reset = lab.shop().reset(&product, 3, Some(strategy.id));
+        let receipt = if strategy.locks_rows() {
             let early = time::timeout(Duration::from_millis(200), &mut reset).await;
-            assert!(early.is_err(), "{}: the reset did not wait for the row", row.name);
+            assert!(early.is_err(), "{}: the reset did not wait for the row", strategy.name);
             let (receipt, reset) = tokio::join!(resume(&lab, purchase), reset);
             reset.unwrap();
             receipt
@@ -55,15 +55,15 @@ async fn purchase_from_before_a_reset_cannot_sell_new_stock() {
             reset.await.unwrap();
             resume(&lab, purchase).await
         };
-        let expected = match row.expected {
+        let expected = match strategy.expected {
             // The reset has ended the session that held the lock.
             Expected::ExactWhileConnected => Outcome::Lost,
             Expected::ExactInLayers => Outcome::Sold,
             _ => Outcome::Conflict,
         };
-        assert_eq!(receipt.outcome, expected, "{}: {receipt:?}", row.name);
-        let tally = lab.shop().tally(&product, row.store).await.unwrap().unwrap();
-        assert_eq!((tally.stock, tally.sold), (3, 0), "{}", row.name);
+        assert_eq!(receipt.outcome, expected, "{}: {receipt:?}", strategy.name);
+        let tally = lab.shop().tally(&product, strategy.store).await.unwrap().unwrap();
+        assert_eq!((tally.stock, tally.sold), (3, 0), "{}", strategy.name);
     }
 }
 

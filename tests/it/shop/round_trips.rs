@@ -56,16 +56,16 @@ async fn assert_mode(
 async fn every_strategy_takes_its_exact_number_of_round_trips() {
     let backends = Backends::start().await;
     let (server, proxies) = backends.server_behind_proxies(&["--history=0"]).await;
-    for row in Definition::all() {
-        let lock = row.name;
-        let expected = row.round_trips as usize;
+    for strategy in Definition::all() {
+        let lock = strategy.name;
+        let expected = strategy.round_trips as usize;
         server.wait_until_available(lock).await;
         server.reset_for(lock, lock, PURCHASES_MAX as u64).await;
-        let used = [row.backend, Backend::from(row.store)];
+        let used = [strategy.backend, Backend::from(strategy.store)];
         let used = proxies.iter().filter(|(backend, _)| used.contains(backend));
         let used: Vec<&Proxy> = used.map(|(_, proxy)| proxy).collect();
         // The last requests of a queue's client and consumer race, and may share a pipeline.
-        let tolerance = usize::from(row.id == StrategyId::Queue);
+        let tolerance = usize::from(strategy.id == StrategyId::Queue);
         assert_mode(&server, lock, &used, expected - tolerance..=expected + tolerance).await;
     }
 }

@@ -48,9 +48,10 @@ impl Cell {
         prefix: &str,
         is_selected: fn(&Definition) -> bool,
     ) -> Vec<Self> {
-        let rows = Definition::all().filter(|row| row.store.name() == database.name());
+        let rows =
+            Definition::all().filter(|definition| definition.store.name() == database.name());
         let mut cells = Vec::new();
-        for strategy in rows.filter(|row| is_selected(row)) {
+        for strategy in rows.filter(|definition| is_selected(definition)) {
             server.wait_until_available(strategy.name).await;
             for shape in [Shape::Item, Shape::Cart, Shape::Keyed] {
                 let items = if shape == Shape::Cart { 2 } else { 1 };

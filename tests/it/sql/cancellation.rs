@@ -44,10 +44,10 @@ async fn a_dropped_purchase_leaves_no_transaction() {
         let mut bench = LockHarness::for_store(store).await;
         bench.replace_sql_client(20, BACKEND_TIMEOUT).await;
         let shop = bench.shop();
-        for row @ &Definition { name: strategy, .. } in
-            native_sql_strategies().filter(|row| row.store == store)
+        for definition @ &Definition { name: strategy, .. } in
+            native_sql_strategies().filter(|definition| definition.store == store)
         {
-            let id = row.id;
+            let id = definition.id;
             let dropped = bench.at_every_await(async |product, polls| {
                 shop.reset(&product, 2, Some(id)).await.unwrap();
                 drop_after(polls, shop.purchase(&order(&bench, id, &product))).await
@@ -82,10 +82,10 @@ async fn a_dropped_wait_for_a_row_leaves_no_transaction() {
         // The last await points follow a timeout. It does not matter which one ends a purchase.
         bench.replace_sql_client(20, Duration::from_secs(1)).await;
         let short_timeout_shop = bench.shop();
-        for row in native_sql_strategies().filter(|row| row.store == store) {
+        for strategy in native_sql_strategies().filter(|strategy| strategy.store == store) {
             let dropped = bench.at_every_await(async |product, polls| {
-                shop.reset(&product, 1, Some(row.id)).await.unwrap();
-                let mut purchase = order(&bench, row.id, &product);
+                shop.reset(&product, 1, Some(strategy.id)).await.unwrap();
+                let mut purchase = order(&bench, strategy.id, &product);
                 purchase.patience.wait = Duration::from_millis(200);
                 let purchase = drop_after(polls, short_timeout_shop.purchase(&purchase));
                 bench.with_locked_rows(purchase).await
@@ -95,9 +95,14 @@ async fn a_dropped_wait_for_a_row_leaves_no_transaction() {
             for product in products {
                 let tally = shop.tally(&product, store).await.unwrap().unwrap();
                 // A lock-free write commits by itself, once it is sent.
-                let is_lock_free = !row.has_lock() && !row.locks_rows();
+                let is_lock_free = !strategy.has_lock() && !strategy.locks_rows();
                 let sold = if is_lock_free { tally.sold } else { 0 };
-                assert_eq!((tally.sold, tally.stock), (sold, 1 - sold), "{}, {product}", row.name);
+                assert_eq!(
+                    (tally.sold, tally.stock),
+                    (sold, 1 - sold),
+                    "{}, {product}",
+                    strategy.name
+                );
             }
         }
     }))

@@ -23,7 +23,8 @@ use crate::support::{
 
 /// The strategies that lock nothing at the read, and compare versions at the write.
 fn optimistic_strategies() -> impl Iterator<Item = &'static Definition> {
-    native_sql_strategies().filter(|row| row.steps.contains(&Step::Read) && !row.locks_rows())
+    native_sql_strategies()
+        .filter(|strategy| strategy.steps.contains(&Step::Read) && !strategy.locks_rows())
 }
 
 /// Of five buyers that have read the same version, one buys and four get a conflict. With retries,
@@ -93,7 +94,7 @@ async fn work_does_not_count_against_the_wait_timeout() {
         time::sleep(wait).await;
         // Another buyer takes the only connection. It is held twice, so it still has the
         // connection when the first buyer resumes.
-        let row_lock = row_lock_strategies().find(|row| row.store == store).unwrap().name;
+        let row_lock = row_lock_strategies().find(|strategy| strategy.store == store).unwrap().name;
         let path = format!("/purchase?product=q&lock={row_lock}&{}", hold_at("before-write"));
         let other = server.hold(&path, "work").await;
         server.end_pauses();
@@ -121,7 +122,8 @@ const CONFLICT_TRIGGER: &str = "CREATE SEQUENCE writes; \
 async fn last_attempts_error_is_reported() {
     let backends = Backends::with_postgres().await;
     let server = backends.server(&[]);
-    let lock = optimistic_strategies().find(|row| row.store == Store::Postgres).unwrap().name;
+    let lock =
+        optimistic_strategies().find(|strategy| strategy.store == Store::Postgres).unwrap().name;
     server.reset_for(lock, "p", 5).await;
     backends.postgres.run(CONFLICT_TRIGGER).await;
     for (retry, reason) in [("none", "a deadlock"), ("fixed&max_retries=1", "write conflict")] {
@@ -139,8 +141,8 @@ async fn available_stock_is_not_reported_as_sold_out() {
     let backends = Backends::with_postgres().await;
     let server = backends.server(&[]);
     let mut atomic_strategies =
-        native_sql_strategies().filter(|row| row.steps.contains(&Step::Take));
-    let lock = atomic_strategies.find(|row| row.store == Store::Postgres).unwrap().name;
+        native_sql_strategies().filter(|strategy| strategy.steps.contains(&Step::Take));
+    let lock = atomic_strategies.find(|strategy| strategy.store == Store::Postgres).unwrap().name;
     server.reset_for(lock, "p", 5).await;
     backends.postgres.run(CONFLICT_TRIGGER).await;
     let buy = format!("/purchase?product=p&lock={lock}");

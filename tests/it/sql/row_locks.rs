@@ -28,8 +28,8 @@ use crate::support::{
 const POOLS: [&str; 4] = ["--postgres-pool-size", "30", "--mysql-pool-size", "30"];
 
 /// The code with which its database says that a row was waited for long enough.
-fn timed_out(row: &Definition) -> &'static str {
-    if row.store == Store::MySql { "1205" } else { "55P03" }
+fn timed_out(strategy: &Definition) -> &'static str {
+    if strategy.store == Store::MySql { "1205" } else { "55P03" }
 }
 
 fn error(reply: &Reply) -> &str {
@@ -81,19 +81,24 @@ async fn externally_locked_row_is_busy() {
     let server = backends.server(&[]);
     server.reset("p", 2).await;
     let (mut postgres, mut mysql) = lock_row(&backends).await;
-    for row in native_sql_strategies().filter(|row| row.locks_rows()) {
-        let buy = format!("/purchase?product=p&lock={}&wait=100ms&ttl=60s", row.name);
+    for strategy in native_sql_strategies().filter(|strategy| strategy.locks_rows()) {
+        let buy = format!("/purchase?product=p&lock={}&wait=100ms&ttl=60s", strategy.name);
         let reply = server.post(&buy).await.with_status(200).assert_outcome("busy");
-        assert_eq!(reply.json["lock_acquired"], row.family() == Family::Lock, "{}", reply.text);
+        assert_eq!(
+            reply.json["lock_acquired"],
+            strategy.family() == Family::Lock,
+            "{}",
+            reply.text
+        );
     }
-    for lock in row_lock_strategies().map(|row| row.name) {
+    for lock in row_lock_strategies().map(|strategy| strategy.name) {
         let path = format!("/purchase?product=p&lock={lock}&wait=60s");
         server.disconnect_after(&path, server.wait_for_in_flight(1)).await;
         server.wait_until_idle().await;
     }
     postgres.execute("ROLLBACK").await.unwrap();
     mysql.execute("ROLLBACK").await.unwrap();
-    for lock in row_lock_strategies().map(|row| row.name) {
+    for lock in row_lock_strategies().map(|strategy| strategy.name) {
         server.post(&format!("/purchase?product=p&lock={lock}")).await.assert_outcome("sold");
     }
 }
@@ -109,33 +114,42 @@ async fn a_wait_for_a_locked_row_times_out_in_the_database() {
         let mut harness = LockHarness::for_store(store).await;
         let shop = harness.shop();
         shop.reset(&product, 9, Some(harness.strategy)).await.unwrap();
-        let rows = || native_sql_strategies().filter(|row| row.store == store);
+        let rows = || native_sql_strategies().filter(|definition| definition.store == store);
         // The client's timeouts cannot expire, so only the database ends a wait.
         let clock = FrozenClock::new();
         let wait = Duration::from_millis(100);
         harness.replace_sql_client(20, wait).await;
         let short_timeout_shop = harness.shop();
         let purchases = async {
-            for row in rows() {
+            for definition in rows() {
                 let policies = [RetryPolicy::None, RetryPolicy::Jitter];
-                for &policy in &policies[..if row.locks_rows() { 2 } else { 1 }] {
-                    let mut order = Order { strategy: row.id, ..harness.order(&product) };
+                for &policy in &policies[..if definition.locks_rows() { 2 } else { 1 }] {
+                    let mut order = Order { strategy: definition.id, ..harness.order(&product) };
                     order.patience.wait = wait;
                     order.patience.policy = policy;
                     let receipt = short_timeout_shop.purchase(&order).await;
-                    assert_eq!(receipt.outcome, Outcome::Busy, "{}: {receipt:?}", row.name);
-                    assert_eq!(receipt.lock_acquired, row.family() == Family::Lock, "{}", row.name);
+                    assert_eq!(receipt.outcome, Outcome::Busy, "{}: {receipt:?}", definition.name);
+                    assert_eq!(
+                        receipt.lock_acquired,
+                        definition.family() == Family::Lock,
+                        "{}",
+                        definition.name
+                    );
                     let failure = format!("{:?}", receipt.failure);
-                    assert!(failure.contains(timed_out(row)), "{}: {failure}", row.name);
+                    assert!(
+                        failure.contains(timed_out(definition)),
+                        "{}: {failure}",
+                        definition.name
+                    );
                 }
             }
         };
         harness.with_locked_rows(purchases).await;
         drop(clock);
-        for (row, sold) in rows().zip(1..) {
+        for (definition, sold) in rows().zip(1..) {
             let receipt =
-                shop.purchase(&Order { strategy: row.id, ..harness.order(&product) }).await;
-            assert_eq!(receipt.outcome, Outcome::Sold, "{}: {receipt:?}", row.name);
+                shop.purchase(&Order { strategy: definition.id, ..harness.order(&product) }).await;
+            assert_eq!(receipt.outcome, Outcome::Sold, "{}: {receipt:?}", definition.name);
             assert_eq!(shop.tally(&product, store).await.unwrap().unwrap().sold, sold);
         }
     }
@@ -148,10 +162,10 @@ async fn pause_does_not_count_as_row_wait() {
     let backends = Backends::with_databases().await;
     let server = backends.server(&[]);
     let all = native_sql_strategies().chain([StrategyId::Optimistic.definition()]);
-    join_all(all.filter(|row| row.steps.contains(&Step::Read)).map(async |row| {
+    join_all(all.filter(|strategy| strategy.steps.contains(&Step::Read)).map(async |strategy| {
         // Each has a product of its own, so no row is contended.
-        let lock = row.name;
-        let step = row.steps[0].name();
+        let lock = strategy.name;
+        let step = strategy.steps[0].name();
         server.reset_for(lock, lock, 9).await;
         let path = format!("/purchase?product={lock}&lock={lock}&ttl=60s&fault=pause:200ms@{step}");
         let reply = server.post(&path).await.assert_outcome("sold");
@@ -202,9 +216,9 @@ async fn carts_deadlock_as_given_and_never_sorted() {
     let backends = Backends::with_databases().await;
     let server = backends.server(&POOLS);
     server.reset_each(&["p", "q"], 9).await;
-    for row in row_lock_strategies() {
-        let lock = row.name;
-        let code = if row.store == Store::MySql { "1213" } else { "40P01" };
+    for strategy in row_lock_strategies() {
+        let lock = strategy.name;
+        let code = if strategy.store == Store::MySql { "1213" } else { "40P01" };
         let replies = carts(&server, 2, &format!("lock={lock}&order=given&retry=none")).await;
         assert_eq!(count(&replies, "sold"), 1, "{lock}: {replies:?}");
         let victim = replies.into_iter().find(|reply| reply.outcome() != "sold").unwrap();
@@ -245,7 +259,7 @@ async fn a_connection_killed_before_its_commit_sells_nothing() {
     let backends = Backends::with_databases().await;
     let server = backends.server(&[]);
     for &Definition { name: lock, store, .. } in
-        native_sql_strategies().filter(|row| row.locks_rows())
+        native_sql_strategies().filter(|strategy| strategy.locks_rows())
     {
         server.reset_for(lock, "p", 1).await;
         let path = format!("/purchase?product=p&lock={lock}&ttl=60s");
@@ -277,17 +291,17 @@ async fn a_commit_without_a_reply_is_unknown() {
     let backends = Backends::with_databases().await;
     let redis = backends.redis.url();
     let direct = backends.server(&[]);
-    for row in native_sql_strategies() {
-        let lock = row.name;
-        let step = if row.steps.contains(&Step::Take) { "take" } else { "write" };
-        let (flag, url) = match row.store {
+    for strategy in native_sql_strategies() {
+        let lock = strategy.name;
+        let step = if strategy.steps.contains(&Step::Take) { "take" } else { "write" };
+        let (flag, url) = match strategy.store {
             // The proxy cannot read TLS, which MySQL offers by default.
             Store::MySql => ("--mysql-url", format!("{}?ssl-mode=DISABLED", backends.mysql.url)),
             _ => ("--postgres-url", backends.postgres.url.clone()),
         };
         // As it goes over the wire, where READ COMMITTED is no COMMIT.
-        let is_lock_free = !row.has_lock() && !row.locks_rows();
-        let commit = match (row.store, is_lock_free) {
+        let is_lock_free = !strategy.has_lock() && !strategy.locks_rows();
+        let commit = match (strategy.store, is_lock_free) {
             (Store::MySql, true) => "; COMMIT",
             (Store::MySql, false) => "\x03COMMIT",
             // The quantity, which only the write binds.

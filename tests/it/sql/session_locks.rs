@@ -65,9 +65,9 @@ async fn a_connection_killed_during_the_write_oversells() {
         assert_eq!(second.outcome(), "sold", "{}", second.text);
         assert_eq!(first.outcome(), "sold", "{} was not caught overselling", admin.lock);
         assert_eq!(verdict(&server.audit("p").await), (2, 1, false), "{}", admin.lock);
-        let row = Definition::all().find(|row| row.name == admin.lock).unwrap();
+        let strategy = Definition::all().find(|strategy| strategy.name == admin.lock).unwrap();
         assert_eq!(
-            row.fails,
+            strategy.fails,
             "If the connection that holds the lock drops during the write, a second request gets \
              the lock."
         );

@@ -35,29 +35,29 @@ pub async fn verdict(server: &Server, product: &str) -> (i64, i64, i64, bool) {
 /// Puts a product on sale that only this check uses. Returns its name, and the query that buys it.
 async fn reset_product(
     server: &Server,
-    row: &Definition,
+    strategy: &Definition,
     check: &str,
     stock: u64,
 ) -> (String, String) {
-    let product = format!("{}-{check}", row.name);
-    server.reset_for(row.name, &product, stock).await;
-    let query = format!("product={product}&lock={}", row.name);
+    let product = format!("{}-{check}", strategy.name);
+    server.reset_for(strategy.name, &product, stock).await;
+    let query = format!("product={product}&lock={}", strategy.name);
     (product, query)
 }
 
 /// The parameters of a race. Simultaneous attempts on a quorum lock can split the votes, so those
 /// need retries.
-fn race_parameters(row: &Definition) -> &'static str {
-    match row.backend {
+fn race_parameters(strategy: &Definition) -> &'static str {
+    match strategy.backend {
         Backend::Redlock => "ttl=60s&wait=60s&retry=jitter&base=20ms&cap=100ms&max_retries=1000",
         _ => "ttl=60s&wait=60s&retry=none",
     }
 }
 
 /// Races buyers at each server for one unit, of which exactly one must be sold.
-async fn race_for_one_unit(servers: &[&Server], row: &Definition) {
-    let (product, query) = reset_product(servers[0], row, "race", 1).await;
-    let query = format!("{query}&delay=20ms&{}", race_parameters(row));
+async fn race_for_one_unit(servers: &[&Server], strategy: &Definition) {
+    let (product, query) = reset_product(servers[0], strategy, "race", 1).await;
+    let query = format!("{query}&delay=20ms&{}", race_parameters(strategy));
     let races = servers.iter().map(|server| server.race(BUYERS / servers.len(), &query));
     let replies: Vec<Reply> = join_all(races).await.into_iter().flatten().collect();
     for reply in &replies {
@@ -68,8 +68,8 @@ async fn race_for_one_unit(servers: &[&Server], row: &Definition) {
 }
 
 /// Holds two buyers after both have read the last unit. Both must then sell it.
-async fn oversell_one_unit(servers: [&Server; 2], row: &Definition) {
-    let (product, query) = reset_product(servers[0], row, "oversell", 1).await;
+async fn oversell_one_unit(servers: [&Server; 2], strategy: &Definition) {
+    let (product, query) = reset_product(servers[0], strategy, "oversell", 1).await;
     let path = format!("/purchase?{query}&ttl=60s");
     let first = servers[0].hold(&path, "before-write").await;
     let second = servers[1].hold(&path, "before-write").await;
@@ -85,15 +85,15 @@ async fn oversell_one_unit(servers: [&Server; 2], row: &Definition) {
 
 /// Holds one buyer just before its sale, while another one tries to buy the last unit. Exactly one
 /// of them must get it.
-async fn interleave_two_buyers(servers: [&Server; 2], row: &Definition) {
-    let (product, query) = reset_product(servers[0], row, "held", 1).await;
-    let has_lease = row.family() == Family::Lock || row.id == StrategyId::Queue;
+async fn interleave_two_buyers(servers: [&Server; 2], strategy: &Definition) {
+    let (product, query) = reset_product(servers[0], strategy, "held", 1).await;
+    let has_lease = strategy.family() == Family::Lock || strategy.id == StrategyId::Queue;
     // Without a lease, even a TTL that has passed must change nothing.
     let path = format!("/purchase?{query}&ttl={}", if has_lease { "60s" } else { "1ms" });
-    let step = if row.steps.contains(&Step::Take) { "take" } else { "before-write" };
+    let step = if strategy.steps.contains(&Step::Take) { "take" } else { "before-write" };
     let first = servers[0].hold(&format!("{path}&wait=60s"), step).await;
-    let is_excluded = has_lease || row.locks_rows();
-    let wait = if is_excluded && row.family() == Family::LockFree { "100ms" } else { "60s" };
+    let is_excluded = has_lease || strategy.locks_rows();
+    let wait = if is_excluded && strategy.family() == Family::LockFree { "100ms" } else { "60s" };
     let second = servers[1].post(&format!("{path}&wait={wait}&retry=none")).await;
     second.assert_outcome(if is_excluded { "busy" } else { "sold" });
     let first = first.resume().await;
@@ -102,32 +102,32 @@ async fn interleave_two_buyers(servers: [&Server; 2], row: &Definition) {
 }
 
 /// One unit at one server: a strategy that is expected to oversell does, and all others sell one.
-pub async fn sell_one_unit(server: &Server, rows: &[&Definition]) {
-    for row in rows {
-        if row.expected == Expected::Oversells {
-            oversell_one_unit([server; 2], row).await;
+pub async fn sell_one_unit(server: &Server, strategies: &[&Definition]) {
+    for strategy in strategies {
+        if strategy.expected == Expected::Oversells {
+            oversell_one_unit([server; 2], strategy).await;
         } else {
-            interleave_two_buyers([server; 2], row).await;
-            race_for_one_unit(&[server], row).await;
+            interleave_two_buyers([server; 2], strategy).await;
+            race_for_one_unit(&[server], strategy).await;
         }
     }
 }
 
 /// The same at two servers, where a lock in process memory oversells too.
-pub async fn sell_one_unit_at_both(servers: &[Server; 2], rows: &[&Definition]) {
-    for row in rows {
-        if matches!(row.expected, Expected::Oversells | Expected::ExactOnOneServer) {
-            oversell_one_unit(servers.each_ref(), row).await;
+pub async fn sell_one_unit_at_both(servers: &[Server; 2], strategies: &[&Definition]) {
+    for strategy in strategies {
+        if matches!(strategy.expected, Expected::Oversells | Expected::ExactOnOneServer) {
+            oversell_one_unit(servers.each_ref(), strategy).await;
         } else {
-            interleave_two_buyers(servers.each_ref(), row).await;
-            race_for_one_unit(&servers.each_ref(), row).await;
+            interleave_two_buyers(servers.each_ref(), strategy).await;
+            race_for_one_unit(&servers.each_ref(), strategy).await;
         }
     }
 }
 
 /// Buyers of two units each race for seven. Three pairs are sold, and one unit is left.
-pub async fn conserve_units(server: &Server, rows: &[&Definition]) {
-    for row in rows.iter().filter(|it| it.expected != Expected::Oversells) {
+pub async fn conserve_units(server: &Server, strategies: &[&Definition]) {
+    for row in strategies.iter().filter(|it| it.expected != Expected::Oversells) {
         let (product, query) = reset_product(server, row, "pairs", 7).await;
         let query = format!("{query}&quantity=2&{}", race_parameters(row));
         // Each race sells at least one pair, while there is one.
@@ -144,31 +144,37 @@ pub async fn conserve_units(server: &Server, rows: &[&Definition]) {
 pub async fn assert_survive_lease_expiry(
     backends: &Backends,
     redis_url: &str,
-    rows: &[&Definition],
+    strategies: &[&Definition],
 ) {
     let mut servers = [backends.server_at(redis_url, &[]), backends.server_at(redis_url, &[])];
     for server in &mut servers {
         // The URL that a server prints has no login.
         redis_url.clone_into(&mut server.redis);
     }
-    for row in rows {
+    for strategy in strategies {
         for server in &servers {
-            server.wait_until_available(row.name).await;
+            server.wait_until_available(strategy.name).await;
         }
-        match row.expected {
+        match strategy.expected {
             Expected::Oversells | Expected::ExactOnOneServer => {}
-            Expected::ExactWhileRenewed => renew_during_long_work(backends, &servers, row).await,
-            Expected::Exact if !row.renews_leases => {
-                interleave_two_buyers(servers.each_ref(), row).await;
+            Expected::ExactWhileRenewed => {
+                renew_during_long_work(backends, &servers, strategy).await
             }
-            _ => assert_lease_loss_outcome(backends, &servers, row).await,
+            Expected::Exact if !strategy.renews_leases => {
+                interleave_two_buyers(servers.each_ref(), strategy).await;
+            }
+            _ => assert_lease_loss_outcome(backends, &servers, strategy).await,
         }
     }
 }
 
 /// A holder keeps its lock for longer than the TTL, although Redis loses its scripts meanwhile.
-pub async fn renew_during_long_work(backends: &Backends, servers: &[Server; 2], row: &Definition) {
-    let (product, query) = reset_product(&servers[0], row, "renewed", 1).await;
+pub async fn renew_during_long_work(
+    backends: &Backends,
+    servers: &[Server; 2],
+    strategy: &Definition,
+) {
+    let (product, query) = reset_product(&servers[0], strategy, "renewed", 1).await;
     let path = format!("/purchase?{query}&ttl={RENEWED_TTL:?}");
     let holder = servers[0].hold(&path, "before-write").await;
     let () = backends.redis.send(&["SCRIPT", "FLUSH", "SYNC"]).await;
@@ -185,16 +191,17 @@ pub async fn renew_during_long_work(backends: &Backends, servers: &[Server; 2], 
 pub async fn assert_lease_loss_outcome(
     backends: &Backends,
     servers: &[Server; 2],
-    row: &Definition,
+    strategy: &Definition,
 ) {
     let [stale, other] = servers;
-    let (product, query) = reset_product(stale, row, "expired", 1).await;
+    let (product, query) = reset_product(stale, strategy, "expired", 1).await;
     let path = format!("/purchase?{query}&ttl=60s&wait=60s&retry=notify");
     // `write` comes after the holder's last check of its lease, on which a session lock relies.
-    let step = if row.expected == Expected::ExactWhileConnected { "before-write" } else { "write" };
+    let step =
+        if strategy.expected == Expected::ExactWhileConnected { "before-write" } else { "write" };
     let first = stale.hold(&path, step).await;
-    expire_lease(backends, &stale.redis, row, &product).await;
-    let (first, second) = if row.locks_rows() {
+    expire_lease(backends, &stale.redis, strategy, &product).await;
+    let (first, second) = if strategy.locks_rows() {
         let pauses = other.pauses().await;
         let second = other.begin(&format!("{path}&fault=pause:1ms@lock-row"));
         until("the next holder locks the row", async || other.pauses().await > pauses).await;
@@ -203,7 +210,7 @@ pub async fn assert_lease_loss_outcome(
         let second = other.post(&path).await;
         (first.resume().await, second)
     };
-    let (outcomes, expected) = match row.expected {
+    let (outcomes, expected) = match strategy.expected {
         Expected::ExactAlways => (["fenced", "sold"], (1, 0, 0, true)),
         Expected::ExactWhileConnected => (["lost", "sold"], (1, 0, 0, true)),
         Expected::ExactInLayers => (["sold", "sold_out"], (1, 0, 0, true)),
@@ -212,7 +219,7 @@ pub async fn assert_lease_loss_outcome(
         _ => (["sold", "sold"], (2, 1, 1, false)),
     };
     assert_eq!([first.outcome(), second.outcome()], outcomes, "{} {}", first.text, second.text);
-    if row.has_fencing_token() {
+    if strategy.has_fencing_token() {
         let token = |reply: &Reply| reply.json["fencing_token"].as_u64().unwrap();
         assert!(token(&first) < token(&second), "{} before {}", first.text, second.text);
     }
@@ -222,8 +229,8 @@ pub async fn assert_lease_loss_outcome(
 }
 
 /// Ends the lease on a product at its lock service, without notifying the holder.
-async fn expire_lease(backends: &Backends, redis_url: &str, row: &Definition, product: &str) {
-    match row.backend {
+async fn expire_lease(backends: &Backends, redis_url: &str, strategy: &Definition, product: &str) {
+    match strategy.backend {
         Backend::Redis => delete_lock_key(redis_url, product).await,
         Backend::Redlock => {
             // The holder may have continued with the votes of a majority.

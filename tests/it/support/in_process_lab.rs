@@ -42,7 +42,7 @@ pub async fn open(backends: &Backends) -> HttpLab {
 }
 
 pub fn strategies_for_store(store: Store) -> impl Iterator<Item = &'static Definition> {
-    Definition::all().filter(move |row| row.store == store)
+    Definition::all().filter(move |strategy| strategy.store == store)
 }
 
 /// A new product in the store of `strategy`. MySQL's locks are global, so its name is unique.

@@ -117,8 +117,8 @@ impl LockHarness {
     /// A harness that reaches this Redis through `url`.
     pub async fn with_url(redis: Redis, url: String, name: &str, mode: RedisMode) -> Self {
         let strategy: StrategyId = name.parse().unwrap();
-        let row = strategy.definition();
-        let mut backends = match row.backend {
+        let definition = strategy.definition();
+        let mut backends = match definition.backend {
             Backend::Redlock => Backends { nodes: voters().await, ..Backends::redis_only(redis) },
             Backend::Etcd => Backends { etcd: Etcd::pooled().await, ..Backends::redis_only(redis) },
             Backend::ZooKeeper => {
@@ -126,7 +126,7 @@ impl LockHarness {
             }
             Backend::Redis | Backend::Postgres | Backend::MySql => Backends::redis_only(redis),
         };
-        match row.store {
+        match definition.store {
             Store::Redis => {}
             Store::Postgres => backends.postgres = Postgres::shared().await,
             Store::MySql => backends.mysql = MySql::shared().await,
@@ -267,11 +267,12 @@ impl LockHarness {
 /// A harness for every exclusive lock in the registry. Redis locks get one per connection mode,
 /// which does not affect the others.
 pub async fn all_harnesses() -> Vec<LockHarness> {
-    let is_lock =
-        |row: &&Definition| row.family() == Family::Lock && row.expected != Expected::Oversells;
-    let harnesses = Definition::all().filter(is_lock).flat_map(|row| {
-        let modes = if row.backend == Backend::Redis { &MODES[..] } else { &MODES[..1] };
-        modes.iter().map(move |mode| LockHarness::new(row.name, *mode))
+    let is_lock = |strategy: &&Definition| {
+        strategy.family() == Family::Lock && strategy.expected != Expected::Oversells
+    };
+    let harnesses = Definition::all().filter(is_lock).flat_map(|strategy| {
+        let modes = if strategy.backend == Backend::Redis { &MODES[..] } else { &MODES[..1] };
+        modes.iter().map(move |mode| LockHarness::new(strategy.name, *mode))
     });
     futures_util::future::join_all(harnesses).await
 }

@@ -17,15 +17,17 @@ use crate::support::{
 /// The backends for the strategies in a command line. `None` if they need only Redis, which starts
 /// quickly.
 pub async fn servers(words: &[&str]) -> Option<Backends> {
-    let is_named = |row: &&Definition| {
-        words.iter().any(|word| word.split(['=', ',']).any(|name| name == row.name))
+    let is_named = |strategy: &&Definition| {
+        words.iter().any(|word| word.split(['=', ',']).any(|name| name == strategy.name))
     };
-    let mut rows: Vec<&Definition> = Definition::all().filter(is_named).collect();
-    if rows.is_empty() && words.contains(&"--all") {
-        rows.extend(Definition::standard());
+    let mut strategies: Vec<&Definition> = Definition::all().filter(is_named).collect();
+    if strategies.is_empty() && words.contains(&"--all") {
+        strategies.extend(Definition::standard());
     }
     let needs = |backend: Backend| {
-        rows.iter().any(|row| row.backend == backend || Backend::from(row.store) == backend)
+        strategies
+            .iter()
+            .any(|strategy| strategy.backend == backend || Backend::from(strategy.store) == backend)
     };
     let others =
         [Backend::Redlock, Backend::Etcd, Backend::ZooKeeper, Backend::Postgres, Backend::MySql];

@@ -128,8 +128,8 @@ impl Database {
 
     /// The strategies that sell from it.
     pub fn strategies(&self) -> Vec<&'static str> {
-        let sells = Definition::all().filter(|row| row.store.name() == self.name());
-        sells.map(|row| row.name).collect()
+        let sells = Definition::all().filter(|strategy| strategy.store.name() == self.name());
+        sells.map(|strategy| strategy.name).collect()
     }
 }
 

@@ -42,14 +42,16 @@ static POOL: ServerPool<Arc<Embedded>> = ServerPool::new();
 
 /// The strategies that sell the rows of a database by its own means, whatever lock is before them.
 pub fn native_sql_strategies() -> impl Iterator<Item = &'static Definition> {
-    Definition::all().filter(|row| {
-        row.store != Store::Redis && (row.family() == Family::LockFree || row.locks_rows())
+    Definition::all().filter(|strategy| {
+        strategy.store != Store::Redis
+            && (strategy.family() == Family::LockFree || strategy.locks_rows())
     })
 }
 
 /// Those of them that hold no lease, and keep rows locked from the read to the commit.
 pub fn row_lock_strategies() -> impl Iterator<Item = &'static Definition> {
-    native_sql_strategies().filter(|row| row.family() == Family::LockFree && row.locks_rows())
+    native_sql_strategies()
+        .filter(|strategy| strategy.family() == Family::LockFree && strategy.locks_rows())
 }
 
 /// Starts a server that trusts every user.

@@ -77,8 +77,9 @@ async fn commands_shown_are_those_sent() {
     let backends = Backends::with_redlock().await;
     let server = backends.server(&[]);
     server.wait_for_voters(backends.nodes.len() as u32).await;
-    let uses_redis = |row: &&Definition| {
-        row.store == Store::Redis && [Backend::Redis, Backend::Redlock].contains(&row.backend)
+    let uses_redis = |definition: &&Definition| {
+        definition.store == Store::Redis
+            && [Backend::Redis, Backend::Redlock].contains(&definition.backend)
     };
     for strategy in Definition::all().filter(uses_redis) {
         let name = strategy.name;

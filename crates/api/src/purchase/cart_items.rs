@@ -52,12 +52,12 @@ pub fn take_items(fields: &mut Fields, strategy: StrategyId) -> Result<(Vec<Item
         let detail = format!("the cart has {quantity} units of product {product}. Order {valid}");
         return reject(&detail, &valid);
     }
-    let row = strategy.definition();
-    if items.len() > 1 && !row.sells_carts() {
+    let definition = strategy.definition();
+    if items.len() > 1 && !definition.sells_carts() {
         let detail = format!(
             "lock={} cannot sell several products in one purchase. Send one item, or use another \
              strategy, such as lock=safe",
-            row.name
+            definition.name
         );
         return reject(&detail, "one product per purchase");
     }

@@ -44,8 +44,8 @@ pub fn extensions(fields: &mut Fields, strategy: StrategyId) -> Result<u32, Prob
     if extensions == 0 || strategy.definition().extends_leases {
         return Ok(extensions);
     }
-    let extending = Definition::all().filter(|row| row.extends_leases);
-    let extending: Vec<&str> = extending.map(|row| row.name).collect();
+    let extending = Definition::all().filter(|definition| definition.extends_leases);
+    let extending: Vec<&str> = extending.map(|definition| definition.name).collect();
     let name = strategy.name();
     let extending = extending.join(", ");
     let valid = format!("0 with lock={name}, or up to {EXTENSIONS_MAX} with lock={extending}");

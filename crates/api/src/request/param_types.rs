@@ -326,11 +326,11 @@ impl Input for StrategyId {
     }
 
     fn valid() -> Valid {
-        Valid::OneOf(Definition::all().map(|row| row.name.to_owned()).collect())
+        Valid::OneOf(Definition::all().map(|strategy| strategy.name.to_owned()).collect())
     }
 
     fn schema() -> ObjectBuilder {
-        Self::typed().enum_values(Some(Definition::all().map(|row| row.name)))
+        Self::typed().enum_values(Some(Definition::all().map(|strategy| strategy.name)))
     }
 }
 

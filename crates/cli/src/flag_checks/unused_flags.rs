@@ -33,8 +33,8 @@ impl LabFlag {
     /// Whether a lab for these strategies uses the flag. Every lab connects to Redis.
     #[must_use]
     pub fn is_used_by(&self, strategies: &[StrategyId]) -> bool {
-        strategies.iter().map(|it| it.definition()).any(|row| {
-            let used = [Backend::Redis, row.backend, row.store.into()];
+        strategies.iter().map(|it| it.definition()).any(|strategy| {
+            let used = [Backend::Redis, strategy.backend, strategy.store.into()];
             self.backends.is_empty() || self.backends.iter().any(|it| used.contains(it))
         })
     }
@@ -205,10 +205,10 @@ fn of_own(id: &str, run: &Workload<'_>) -> Option<&'static str> {
     let has_part = |parts: &[PartName]| run.values("parts").any(|it| parts.contains(&it));
     // A purchase also waits for a row, for an SQL connection, and in the queue.
     let blocks = run.may_run(|it| {
-        let row = it.definition();
+        let definition = it.definition();
         it == StrategyId::Queue
-            || row.store != Store::Redis
-            || matches!(row.backend, Backend::Postgres | Backend::MySql)
+            || definition.store != Store::Redis
+            || matches!(definition.backend, Backend::Postgres | Backend::MySql)
     });
     match (run.command, id) {
         ("crash", "work") if !run.matches.get_flag("ttl_edge") => Some(

@@ -86,13 +86,13 @@ pub async fn measure(
     lock: StrategyId,
     seed: u64,
 ) -> (Part, Measurement) {
-    let row = lock.definition();
+    let definition = lock.definition();
     let load = load(case);
     let title =
         format!("Test of {}: {}{}", lock.name(), Load::describe(&[load]), scaled(case, &load));
     let mut part = Part::new(format!("test.{}", lock.name()), title);
     let mut measurement = Measurement { race: None, paused: None };
-    let policy = match row.family() {
+    let policy = match definition.family() {
         Family::LockFree => RetryPolicy::Jitter,
         // Under `fifo`, the clients of one process share a lease. They would not contend, and the
         // throughput would be overstated.

@@ -19,8 +19,8 @@ pub type Fit = Result<String, String>;
 
 /// Whether a strategy needs a lock service.
 pub fn is_lock(strategy: StrategyId) -> bool {
-    let row = strategy.definition();
-    row.family() == Family::Lock && row.expected != Expected::ExactOnOneServer
+    let definition = strategy.definition();
+    definition.family() == Family::Lock && definition.expected != Expected::ExactOnOneServer
 }
 
 /// The rulings on all strategies. Those that fit come first: the recommended one, then those that
@@ -40,8 +40,8 @@ pub fn assessments(decision: &Decision) -> Vec<(StrategyId, Fit)> {
     assessments
 }
 
-fn is_atomic(row: &Definition) -> bool {
-    row.steps.contains(&Step::Take)
+fn is_atomic(strategy: &Definition) -> bool {
+    strategy.steps.contains(&Step::Take)
 }
 
 /// Whether the protected resource can reject a stale write.
@@ -49,8 +49,8 @@ pub fn checks_tokens(case: &Case) -> bool {
     !case.is_job() || case.target != Target::Api
 }
 
-fn assessment(case: &Case, row: &Definition) -> Fit {
-    if matches!(row.expected, Expected::Oversells | Expected::OversellsOrSticks) {
+fn assessment(case: &Case, strategy: &Definition) -> Fit {
+    if matches!(strategy.expected, Expected::Oversells | Expected::OversellsOrSticks) {
         return Err("It is unsafe, and can oversell.".to_owned());
     }
     if let Some(holders) = case.holders {
@@ -59,12 +59,12 @@ fn assessment(case: &Case, row: &Definition) -> Fit {
     if case.is_booking {
         return Err("It protects the stock in an existing row, not a new booking.".to_owned());
     }
-    if case.calls_service() && !is_atomic(row) {
+    if case.calls_service() && !is_atomic(strategy) {
         return Err(
             "Requests would make the external call one at a time, or would repeat it.".to_owned()
         );
     }
-    if row.expected == Expected::ExactOnOneServer {
+    if strategy.expected == Expected::ExactOnOneServer {
         return match case.processes {
             ProcessCount::Many => Err("Other processes ignore the mutex.".to_owned()),
             ProcessCount::One if case.is_job() && case.is_duplicate_harmful() => {
@@ -73,21 +73,22 @@ fn assessment(case: &Case, row: &Definition) -> Fit {
             ProcessCount::One => Ok("It needs no server, and you run only one process.".to_owned()),
         };
     }
-    if let Some(missing) = missing_backend(case, row) {
+    if let Some(missing) = missing_backend(case, strategy) {
         let missing = <&str>::from(missing);
         return Err(format!("It needs {missing}. If you run that too, add it with --backend."));
     }
-    match row.family() {
-        Family::LockFree => without_lease(case, row).map(str::to_owned).map_err(str::to_owned),
-        Family::Lock => with_lease(case, row),
+    match strategy.family() {
+        Family::LockFree => without_lease(case, strategy).map(str::to_owned).map_err(str::to_owned),
+        Family::Lock => with_lease(case, strategy),
     }
 }
 
 /// Amends the ruling on a strategy that fits, if a failover can lose the latest writes.
-fn after_failover(case: &Case, row: &Definition, reason: String) -> Fit {
+fn after_failover(case: &Case, strategy: &Definition, reason: String) -> Fit {
     // A mutex is in the process, and the database behind `layered` is safe without its lock.
     let needs_no_redis = [Expected::ExactOnOneServer, Expected::ExactInLayers];
-    let is_in_redis = row.backend == Backend::Redis && !needs_no_redis.contains(&row.expected);
+    let is_in_redis =
+        strategy.backend == Backend::Redis && !needs_no_redis.contains(&strategy.expected);
     if !case.must_survive_failover() || !is_in_redis && case.is_job() {
         return Ok(reason);
     }
@@ -100,35 +101,36 @@ fn after_failover(case: &Case, row: &Definition, reason: String) -> Fit {
     }
 }
 
-fn missing_backend(case: &Case, row: &Definition) -> Option<Backend> {
+fn missing_backend(case: &Case, strategy: &Definition) -> Option<Backend> {
     // A lock can protect anything, so it needs only its lock service.
-    let needs_store = row.family() == Family::LockFree || row.expected == Expected::ExactInLayers;
-    let store = needs_store.then(|| Backend::from(row.store));
-    [row.backend].into_iter().chain(store).find(|backend| !case.has(*backend))
+    let needs_store =
+        strategy.family() == Family::LockFree || strategy.expected == Expected::ExactInLayers;
+    let store = needs_store.then(|| Backend::from(strategy.store));
+    [strategy.backend].into_iter().chain(store).find(|backend| !case.has(*backend))
 }
 
-fn without_lease(case: &Case, row: &Definition) -> Result<&'static str, &'static str> {
+fn without_lease(case: &Case, strategy: &Definition) -> Result<&'static str, &'static str> {
     if case.is_job() {
         Err("It protects only stock, not a job.")
-    } else if case.change == Change::Row && row.store == Store::Redis {
+    } else if case.change == Change::Row && strategy.store == Store::Redis {
         Err("It protects keys in Redis, but your row is in a database.")
-    } else if is_atomic(row) && case.local_work {
+    } else if is_atomic(strategy) && case.local_work {
         Err("It sells in one step, so your logic cannot run between the check and the sale.")
-    } else if is_atomic(row) {
+    } else if is_atomic(strategy) {
         Ok("It checks and updates the stock in one step, so requests do their work in parallel.")
-    } else if row.locks_rows() {
+    } else if strategy.locks_rows() {
         Ok("The lock and the write share a transaction. Each waiter occupies a connection.")
-    } else if row.steps.contains(&Step::Enqueue) {
+    } else if strategy.steps.contains(&Step::Enqueue) {
         Ok("One consumer serves all requests in order. Writes from a stale consumer are rejected.")
     } else {
         Ok("On a conflict, the request retries. Under contention, most work is repeated.")
     }
 }
 
-fn with_lease(case: &Case, row: &Definition) -> Fit {
+fn with_lease(case: &Case, strategy: &Definition) -> Fit {
     let ttl = case.ttl;
     let worst = case.worst;
-    match row.expected {
+    match strategy.expected {
         Expected::ExactInLayers if case.is_job() => {
             return Err("Its row lock protects only stock. For a job, it is no better than the \
                 `safe` lock."
@@ -147,11 +149,11 @@ fn with_lease(case: &Case, row: &Definition) -> Fit {
         _ => {}
     }
     // From here on, nothing rejects a stale write. What matters is when one can occur.
-    let is_fixed = !row.renews_leases;
+    let is_fixed = !strategy.renews_leases;
     if is_fixed && worst >= ttl {
         return Err(format!("Its TTL is only {ttl:?}, but the work can take {worst:?}."));
     }
-    let overlap = match row.expected {
+    let overlap = match strategy.expected {
         Expected::ExactWhileConnected => "Two processes can hold the lock if a connection drops",
         _ if is_fixed => "Two processes can hold the lock after a pause longer than the TTL",
         _ => "Two processes can hold the lock after a pause that outlasts the lease or session",

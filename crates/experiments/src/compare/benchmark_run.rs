@@ -202,12 +202,12 @@ impl Cell {
     }
 
     fn cpu_times(self, lab: &Lab, processes: Option<&WorkerPool>) -> CpuTimes {
-        let row = self.lock.definition();
+        let definition = self.lock.definition();
         let processes = processes.map_or(Some(Duration::ZERO), WorkerPool::cpu);
         let here = cpu::here().zip(processes).map(|(here, processes)| here + processes);
-        let mut backends = vec![row.backend];
-        if row.backend != row.store.into() {
-            backends.push(row.store.into());
+        let mut backends = vec![definition.backend];
+        if definition.backend != definition.store.into() {
+            backends.push(definition.store.into());
         }
         [here, backends.into_iter().map(|backend| lab.cpu(backend)).sum()]
     }

@@ -130,7 +130,7 @@ impl Load {
             RetryOptions { policy, base, cap, max_retries, wait, ..RetryOptions::default() };
         let scenario = "compare";
         let units = STOCK_MAX;
-        Race { scenario, lock, units, buyers, processes, work, ttl, patience: retry, mistake: None }
+        Race { scenario, lock, units, buyers, processes, work, ttl, retry, mistake: None }
     }
 }
 

@@ -52,7 +52,7 @@ pub fn note(cells: &[Cell], load: &Load) -> Option<String> {
     let cell = cells.iter().find(|it| is_redis_lock(it.lock))?;
     let waited = match cell.policy {
         RetryPolicy::Fixed => {
-            format!("polled every {}", duration::format(load.race(*cell).patience.base))
+            format!("polled every {}", duration::format(load.race(*cell).retry.base))
         }
         RetryPolicy::Notify => "ran with retry=notify, although most libraries poll".to_owned(),
         _ => return None,
@@ -63,9 +63,9 @@ pub fn note(cells: &[Cell], load: &Load) -> Option<String> {
 }
 
 fn is_redis_lock(lock: StrategyId) -> bool {
-    let row = lock.definition();
-    row.has_lock()
-        && matches!(row.backend, Backend::Redis | Backend::Redlock)
-        && row.expected != Expected::ExactOnOneServer
+    let definition = lock.definition();
+    definition.has_lock()
+        && matches!(definition.backend, Backend::Redis | Backend::Redlock)
+        && definition.expected != Expected::ExactOnOneServer
         && lock.definition().own_backend.is_none()
 }

@@ -71,8 +71,8 @@ impl Point {
             false => f64::NAN,
         };
         let held_share = |rate: f64| rate * fast_hold_s / f64::from(load.products);
-        let row = cell.lock.definition();
-        let is_optimistic = row.uses_retry_policy() && !cell.lock.definition().has_waiters();
+        let definition = cell.lock.definition();
+        let is_optimistic = definition.uses_retry_policy() && !cell.lock.definition().has_waiters();
         let mean_overhead_ms = match cell.lock == StrategyId::Queue {
             // Its holds overlap, because each lasts until the client has its result.
             true => 0.0,
@@ -94,13 +94,16 @@ impl Point {
             // Clients in a loop want all that a lock can give.
             lock_demand: held_share(load.rate.unwrap_or(f64::INFINITY)),
             lock_idle_share: median(&|it| it.traffic.lock_idle_share),
-            is_polling: row.has_lock() && !is_woken && runs.iter().any(|it| it.traffic.retries > 0),
+            is_polling: definition.has_lock()
+                && !is_woken
+                && runs.iter().any(|it| it.traffic.retries > 0),
             has_retry_limit: load.max_retries.is_some(),
             is_closed: load.rate.is_none(),
             cpu_share: median(&|it| it.traffic.usage.cpu_share),
             pool: pools.max_by(|one, other| one.1.total_cmp(&other.1)).unwrap_or_default(),
             waits_on_connection: waits_on_connection(cell.lock),
-            is_atomic_sql: row.steps.contains(&Step::Take) && row.store != Store::Redis,
+            is_atomic_sql: definition.steps.contains(&Step::Take)
+                && definition.store != Store::Redis,
             lag_mean_ms,
             work_ms,
             lag_p99_ms: lags().map(|it| it.p99_ms).fold(0.0, f64::max),

@@ -58,17 +58,7 @@ pub async fn run_ttl_edge(
     let units = 1;
     let buyers = 2;
     let processes = 2;
-    let race = Race {
-        scenario,
-        lock,
-        units,
-        buyers,
-        processes,
-        work,
-        ttl,
-        patience: retry,
-        mistake: None,
-    };
+    let race = Race { scenario, lock, units, buyers, processes, work, ttl, retry, mistake: None };
     let guarantee = Guarantee::listed(&race);
     let mut runs = Vec::new();
     for number in 1..=args.run.runs {

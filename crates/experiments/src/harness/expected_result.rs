@@ -34,7 +34,7 @@ impl Guarantee {
             return Self::Oversell;
         }
         // Buyers arrive after a lease has expired only if they retry, and not from one FIFO queue.
-        let comes_late = race.patience.policy != RetryPolicy::None && !race.is_fifo_queued();
+        let comes_late = race.retry.policy != RetryPolicy::None && !race.is_fifo_queued();
         let outlasts = race.work > race.ttl && comes_late;
         match race.lock.definition().expected {
             Expected::Oversells => Self::Oversell,
@@ -289,17 +289,7 @@ mod tests {
         let scenario = "test";
         let lock = StrategyId::Safe;
         let retry = RetryOptions::default();
-        Race {
-            scenario,
-            lock,
-            units: 1,
-            buyers: 50,
-            processes: 1,
-            work,
-            ttl,
-            patience: retry,
-            mistake: None,
-        }
+        Race { scenario, lock, units: 1, buyers: 50, processes: 1, work, ttl, retry, mistake: None }
     }
 
     #[test]
@@ -327,7 +317,7 @@ mod tests {
         let spread = Race { processes: 2, ..race() };
         let alone = Race { work: Duration::from_secs(6), ..race() };
         let retry = RetryOptions { policy: RetryPolicy::Fixed, ..RetryOptions::default() };
-        let late = Race { patience: retry, ..alone };
+        let late = Race { retry, ..alone };
         for (name, in_calm, when_spread, when_late) in [
             ("none", Guarantee::Oversell, Guarantee::Oversell, Guarantee::Oversell),
             ("mutex", Guarantee::Exact, Guarantee::Oversell, Guarantee::Exact),
@@ -351,7 +341,7 @@ mod tests {
     /// The same race with `retry=fifo`.
     fn in_line(race: &Race) -> Race {
         let retry = RetryOptions { policy: RetryPolicy::Fifo, ..RetryOptions::default() };
-        Race { patience: retry, ..race.clone() }
+        Race { retry, ..race.clone() }
     }
 
     #[test]

@@ -45,7 +45,7 @@ pub struct Race {
     pub work: Duration,
     pub ttl: Duration,
     /// The retry options of the buyers.
-    pub patience: RetryOptions,
+    pub retry: RetryOptions,
     /// How every buyer misuses the lock.
     pub mistake: Option<Mistake>,
 }
@@ -58,8 +58,7 @@ impl Race {
 
     /// Whether a single FIFO queue serializes the buyers, regardless of the lock.
     pub fn is_fifo_queued(&self) -> bool {
-        let has_line =
-            self.lock.definition().has_lock() && self.patience.policy == RetryPolicy::Fifo;
+        let has_line = self.lock.definition().has_lock() && self.retry.policy == RetryPolicy::Fifo;
         has_line && self.processes <= 1
     }
 
@@ -77,13 +76,13 @@ impl Race {
     /// Whether these purchases met, so that a broken lock would have oversold. An atomic write has
     /// no lock to test.
     pub fn is_contended(&self, Purchases { entries, contended, .. }: &Purchases) -> bool {
-        let row = self.lock.definition();
-        let is_atomic = !self.lock.definition().has_waiters() && !row.uses_retry_policy();
+        let definition = self.lock.definition();
+        let is_atomic = !self.lock.definition().has_waiters() && !definition.uses_retry_policy();
         let is_rejected = |it: &RunEntry| it.retries > 0 || it.outcome == Outcome::Conflict;
         // A purchase cannot see that it waits in a backend for one of another process.
         let waits_unseen = self.processes > 1
             && self.lock.definition().has_waiters()
-            && (!row.has_redis_lock() || row.locks_rows());
+            && (!definition.has_redis_lock() || definition.locks_rows());
         let overlap = || {
             let mut spans = Vec::from_iter(entries.iter().map(|it| (it.began_ns, it.ended_ns)));
             spans.sort_unstable();
@@ -97,7 +96,7 @@ impl Race {
     pub fn order(&self, product: &Product) -> Order {
         let delay = self.work;
         let ttl = self.ttl;
-        let retry = self.patience.clone();
+        let retry = self.retry.clone();
         Order { delay, ttl, patience: retry, ..Order::of(self.lock, product.clone()) }
     }
 

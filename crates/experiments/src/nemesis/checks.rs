@@ -75,8 +75,8 @@ pub async fn settle(workload: &Arc<Workload>, records: &mut [Record]) -> Result<
                 record.unaudited.push(reason);
                 continue;
             }
-            let row = products.lock.definition();
-            if at == last && row.family() == Family::Lock && !may_stick(row) {
+            let definition = products.lock.definition();
+            if at == last && definition.family() == Family::Lock && !may_stick(definition) {
                 // The lock has no holder any more, so acquiring it must succeed.
                 let mut buyer = Buyer::new(workload, number, 0);
                 if buyer.purchase(products, &batch, HELD_MAX).await
@@ -84,7 +84,7 @@ pub async fn settle(workload: &Arc<Workload>, records: &mut [Record]) -> Result<
                 {
                     let stuck = format!(
                         "Its `{}` lock was `busy` for a new purchase, after all others had ended",
-                        row.name
+                        definition.name
                     );
                     record.stuck.push(format!("{}. {stuck}", describe_batch(&batch)));
                 }
@@ -113,7 +113,7 @@ impl Record {
         batch: &Arc<Batch>,
         is_first: bool,
     ) -> Result<(), ScenarioError> {
-        let row = self.lock.definition();
+        let definition = self.lock.definition();
         let effect = batch.fault.map(FaultEffect::of);
         let audited = match workload.audit(self.lock, batch.product.as_str()).await {
             Err(ScenarioError::NotMeasured(reason)) => {
@@ -123,7 +123,7 @@ impl Record {
             audited => audited?,
         };
         // A rolled-back ledger cannot disprove confirmed sales.
-        let is_rewound = effect.is_some_and(|effect| effect.rewinds_ledger(row));
+        let is_rewound = effect.is_some_and(|effect| effect.rewinds_ledger(definition));
         let audited = audited.filter(|_| !is_rewound);
         let count = batch.count.lock().clone();
         if is_first {
@@ -133,7 +133,7 @@ impl Record {
             (Some(_), true) => self.ledgers.0 += 1,
             (None, true) => {
                 self.ledgers.1 += 1;
-                if !is_rewound && !effect.is_some_and(|effect| effect.loses_ledger(row)) {
+                if !is_rewound && !effect.is_some_and(|effect| effect.loses_ledger(definition)) {
                     self.note(
                         Violation::Ledger,
                         format!(
@@ -148,13 +148,15 @@ impl Record {
             (None, false) => return Ok(()),
         }
         // A response reported an expired lease, so the guarantee does not apply to this product.
-        let is_void = count.outlived > 0 && (LEASE_BASED.contains(&row.expected) || may_stick(row));
-        let exclusion = if is_control(row) {
+        let is_void = count.outlived > 0
+            && (LEASE_BASED.contains(&definition.expected) || may_stick(definition));
+        let exclusion = if is_control(definition) {
             Some(Exclusion::Control)
         } else if is_void {
             Some(Exclusion::LeaseExpired)
         } else {
-            let voids = |fault: &FaultName| !FaultEffect::of(*fault).preserves_guarantee(row);
+            let voids =
+                |fault: &FaultName| !FaultEffect::of(*fault).preserves_guarantee(definition);
             batch.fault.filter(voids).map(Exclusion::Fault)
         };
         for (violation, observed) in count.judge(audited.as_ref()) {

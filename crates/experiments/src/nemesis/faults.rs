@@ -283,8 +283,8 @@ mod tests {
 
     #[test]
     fn a_redis_lock_around_a_row_depends_on_both_backends() {
-        let row = StrategyId::Safe.definition().clone().store(Store::Postgres);
-        let survives = |name| FaultEffect::of(name).preserves_guarantee(&row);
+        let definition = StrategyId::Safe.definition().clone().store(Store::Postgres);
+        let survives = |name| FaultEffect::of(name).preserves_guarantee(&definition);
         assert!(!survives(FaultName::RedisFlush) && !survives(FaultName::PostgresStop));
         assert!(survives(FaultName::RedisScripts) && survives(FaultName::MysqlStop));
     }

@@ -148,9 +148,12 @@ fn check_all(part: &mut Part, records: &[Record], all: &Count, hint: &str) {
 /// Appends the strategies that the leak and recovery checks skip, so that a pass does not vouch
 /// for them.
 fn with_exemptions(observed: &str, records: &[Record]) -> String {
-    let exempt = records.iter().map(|record| record.lock.definition()).filter(|row| may_stick(row));
-    let notes = exempt.map(|row| {
-        format!(". `{}` was not checked, because it is known to leak its lock", row.name)
+    let exempt = records
+        .iter()
+        .map(|record| record.lock.definition())
+        .filter(|strategy| may_stick(strategy));
+    let notes = exempt.map(|strategy| {
+        format!(". `{}` was not checked, because it is known to leak its lock", strategy.name)
     });
     iter::once(observed.to_owned()).chain(notes).collect()
 }
@@ -174,9 +177,10 @@ fn check_recoveries(part: &mut Part, records: &[Record], phases: &[Phase], hint:
     for phase in phases {
         let name = phase.scheduled.name.name();
         for (record, recovery) in records.iter().zip(&phase.recoveries) {
-            let row = record.lock.definition();
-            if recovery.is_none() && !may_stick(row) {
-                unrecovered.push(format!("`{}` did not recover from the fault `{name}`", row.name));
+            let definition = record.lock.definition();
+            if recovery.is_none() && !may_stick(definition) {
+                unrecovered
+                    .push(format!("`{}` did not recover from the fault `{name}`", definition.name));
             }
         }
         if !phase.is_healthy {
@@ -280,12 +284,12 @@ fn check_coverage(
         };
     let [stop, replies] = COVERAGE_FAULTS;
     let claim = Claim::new("expiry-covered", "at least one lock expired mid-work");
-    check(stop, |row| row.has_lock() && !is_control(row), claim, all.outlived);
+    check(stop, |strategy| strategy.has_lock() && !is_control(strategy), claim, all.outlived);
     let claim = Claim::new(
         "lost-response-covered",
         "at least one client lost the response to a sale, and confirmed the sale by retrying",
     );
-    check(replies, |row| row.store == Store::Redis, claim, all.unheard);
+    check(replies, |strategy| strategy.store == Store::Redis, claim, all.unheard);
 }
 
 fn row(record: &Record) -> Vec<String> {

@@ -82,8 +82,9 @@ pub(super) fn judge(tally: &Tally, traces: &Traces<'_>, findings: &mut Findings)
 fn custom_seller(trace: &Trace<'_>) -> Option<&'static str> {
     let ended = trace.ended().filter(|_| trace.end() == End::Sold)?;
     let strategy = ended.origin.lock.parse::<StrategyId>().ok()?;
-    let row = strategy.definition();
-    (strategy.definition().is_custom && row.family() == Family::LockFree).then_some(row.name)
+    let definition = strategy.definition();
+    (strategy.definition().is_custom && definition.family() == Family::LockFree)
+        .then_some(definition.name)
 }
 
 /// Returns two numbers of units: those that the store confirmed although the ledger lacks them, and

@@ -42,10 +42,10 @@ const WAIT_MIN: Duration = Duration::from_secs(1);
 
 /// Whether the next attempt of this task must be admitted.
 pub(super) fn applies_to(strategy: StrategyId) -> bool {
-    let row = strategy.definition();
+    let definition = strategy.definition();
     // Redis is faster than Locklab, so a wait here would report Locklab's delay as the lock's.
-    let uses_only_redis = row.backend == Backend::Redis
-        && row.store == Store::Redis
+    let uses_only_redis = definition.backend == Backend::Redis
+        && definition.store == Store::Redis
         && strategy.definition().own_backend.is_none();
     !uses_only_redis && pacing::is_active()
 }

@@ -60,24 +60,24 @@ impl Dependencies<'_> {
 
     fn try_build(&self, strategy: StrategyId) -> Result<StrategyImpl, String> {
         let Self { backends, .. } = *self;
-        let row = strategy.definition();
+        let definition = strategy.definition();
         backends.require(strategy)?;
-        let lock = match row.constructor {
+        let lock = match definition.constructor {
             Constructor::Lock(build) => build(backends)?,
             Constructor::LockFree(build) => return build(backends).map(StrategyImpl::LockFree),
             Constructor::Queue(build) => return Ok(StrategyImpl::LockFree(build(self))),
         };
         let product = Product::default();
         let key = lock.holders().map(|holders| holders.called(&product));
-        row.lacks_holders.store(key.is_none(), Ordering::Relaxed);
-        if row.store != Store::Redis
+        definition.lacks_holders.store(key.is_none(), Ordering::Relaxed);
+        if definition.store != Store::Redis
             && strategy.definition().own_backend.is_none()
             && key == Some(lock_key(&backends.redis, product.as_str()).to_string())
         {
             return Err(format!(
                 "this lock has the key of a product in Redis, so a reset in one store would free \
                  the lock of the other. Return \"{}/{{name}}\" from `KeyLockVariant::called`",
-                row.store.name()
+                definition.store.name()
             ));
         }
         Ok(StrategyImpl::Lock(self.lock_manager(lock, self.lease_metrics(strategy))))

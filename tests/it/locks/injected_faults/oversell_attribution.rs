@@ -16,28 +16,29 @@ use crate::support::{
 };
 
 /// The faults with which a strategy loses an update. `None`: it cannot lose one.
-fn lossy_faults(row: &Definition) -> Option<&'static [&'static str]> {
-    match (row.family(), row.locks_rows()) {
-        (Family::Lock, false) if !row.has_fencing_token() => Some(&[PAUSE]),
+fn lossy_faults(strategy: &Definition) -> Option<&'static [&'static str]> {
+    match (strategy.family(), strategy.locks_rows()) {
+        (Family::Lock, false) if !strategy.has_fencing_token() => Some(&[PAUSE]),
         (Family::LockFree, true) => Some(&["skip@lock-row", PAUSE]),
         _ => None,
     }
 }
 
 /// Sells two units, and reduces the stock by one.
-async fn lose_update(lab: &HttpLab, row: &Definition, product: &Product) {
-    let atomic = strategies_for_store(row.store).find(|it| it.steps.contains(&Step::Take)).unwrap();
-    let purchase = paused(lab, row.id, product, lossy_faults(row).unwrap()).await;
+async fn lose_update(lab: &HttpLab, strategy: &Definition, product: &Product) {
+    let atomic =
+        strategies_for_store(strategy.store).find(|it| it.steps.contains(&Step::Take)).unwrap();
+    let purchase = paused(lab, strategy.id, product, lossy_faults(strategy).unwrap()).await;
     sell(lab, atomic.id, product, "between another's read and write").await;
     let late = resume(lab, purchase).await;
-    assert_eq!(late.outcome, Outcome::Sold, "{}: {late:?}", row.name);
+    assert_eq!(late.outcome, Outcome::Sold, "{}: {late:?}", strategy.name);
 }
 
 /// The strategies that have oversold units in the metrics.
 fn oversold(lab: &HttpLab) -> Vec<(&'static str, usize)> {
     let metrics = lab.exporter().render();
     let units = |name| value(&metrics, &format!("locklab_units_oversold_total{{lock=\"{name}\"}}"));
-    let all = Definition::all().map(|row| (row.name, units(row.name) as usize));
+    let all = Definition::all().map(|strategy| (strategy.name, units(strategy.name) as usize));
     all.filter(|(_, units)| *units > 0).collect()
 }
 

@@ -16,8 +16,8 @@ use crate::support::{
     in_process_lab::{PAUSE, open, paused, product, resume, sell, strategies_for_store},
 };
 
-fn is_fenced(row: &Definition) -> bool {
-    row.has_fencing_token() || row.id == StrategyId::Queue
+fn is_fenced(strategy: &Definition) -> bool {
+    strategy.has_fencing_token() || strategy.id == StrategyId::Queue
 }
 
 async fn assert_correct(lab: &HttpLab, product: &Product, store: Store, sold: i64, context: &str) {
@@ -41,12 +41,12 @@ async fn every_strategy_sells_after_every_other() {
         sequence.push(first);
     }
     let mut previous = "a reset";
-    for row in &sequence {
-        sell(&lab, row.id, &product, &format!("after {previous}")).await;
-        previous = row.name;
+    for strategy in &sequence {
+        sell(&lab, strategy.id, &product, &format!("after {previous}")).await;
+        previous = strategy.name;
     }
     for store in [Store::Redis, Store::Postgres, Store::MySql] {
-        let sold = sequence.iter().filter(|row| row.store == store).count();
+        let sold = sequence.iter().filter(|strategy| strategy.store == store).count();
         assert_correct(&lab, &product, store, sold as i64, store.name()).await;
     }
 }
@@ -61,7 +61,8 @@ async fn a_stale_write_is_rejected_whichever_strategy_sold_meanwhile() {
     let pausing = open(&backends).await;
     let other = open(&backends).await;
     let holders = strategies_for_store(Store::Redis);
-    for stale in holders.filter(|row| row.family() == Family::Lock || is_fenced(row)) {
+    for stale in holders.filter(|strategy| strategy.family() == Family::Lock || is_fenced(strategy))
+    {
         for next in
             strategies_for_store(Store::Redis).filter(|next| is_fenced(stale) || is_fenced(next))
         {

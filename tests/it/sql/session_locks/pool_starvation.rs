@@ -21,8 +21,9 @@ use crate::support::{
 
 /// The strategies whose buyers can wait while they occupy a database connection.
 fn waiting_in_sql() -> impl Iterator<Item = &'static Definition> {
-    Definition::all()
-        .filter(|row| row.store != Store::Redis && (row.has_lock() || row.locks_rows()))
+    Definition::all().filter(|strategy| {
+        strategy.store != Store::Redis && (strategy.has_lock() || strategy.locks_rows())
+    })
 }
 
 async fn buy(server: &Server, products: &[impl AsRef<str>], query: &str) -> Reply {

@@ -17,7 +17,7 @@ use crate::support::{
 };
 
 fn locks() -> impl Iterator<Item = &'static Definition> {
-    Definition::all().filter(|row| row.has_lock())
+    Definition::all().filter(|strategy| strategy.has_lock())
 }
 
 /// Starts a purchase that pauses while it holds its lock, and runs `concurrent`.
@@ -213,9 +213,9 @@ async fn a_late_reset_spares_the_next_user_of_a_session() {
 async fn a_cart_may_have_products_that_differ_only_in_case() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::full(&[]).await;
-    join_all(Definition::all().filter(|row| row.sells_carts()).map(async |row| {
-        let lock = row.name;
-        let products = ["shoe", "Shoe"].map(|it| format!("{it}-{}", row.name));
+    join_all(Definition::all().filter(|strategy| strategy.sells_carts()).map(async |strategy| {
+        let lock = strategy.name;
+        let products = ["shoe", "Shoe"].map(|it| format!("{it}-{}", strategy.name));
         for product in &products {
             server.reset_for(lock, product, 9).await;
         }

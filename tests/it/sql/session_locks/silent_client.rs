@@ -35,8 +35,11 @@ async fn only_an_unresponsive_holder_is_disconnected() {
     let proxied_url = url.replace(address, &proxy.address);
     let silent = Server::start(&["--redis-url", &redis, "--mysql-url", &proxied_url]);
     let live = backends.server(&[]);
-    let holds = Definition::all().filter(|row| row.has_lock() || row.locks_rows());
-    let locks: Vec<_> = holds.filter(|row| row.store == Store::MySql).map(|row| row.name).collect();
+    let holds = Definition::all().filter(|strategy| strategy.has_lock() || strategy.locks_rows());
+    let locks: Vec<_> = holds
+        .filter(|strategy| strategy.store == Store::MySql)
+        .map(|strategy| strategy.name)
+        .collect();
     let mut cases = vec![("mysql-lock", "none", "600s")];
     cases.extend(locks.iter().flat_map(|lock| [(*lock, "none", "15s"), (*lock, "notify", "15s")]));
     let buy = |(lock, retry, ttl): (&str, &str, &str)| {

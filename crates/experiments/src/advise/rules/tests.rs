@@ -78,15 +78,15 @@ fn rulings_agree_with_the_advice() {
             assert!(case.is_job() && case.is_duplicate_harmful(), "{case:?}");
             continue;
         };
-        let row = strategy.definition();
-        assert!(!case.calls_service() || is_atomic(row), "a lock during a call: {case:?}");
+        let definition = strategy.definition();
+        assert!(!case.calls_service() || is_atomic(definition), "a lock during a call: {case:?}");
         let is_trivial = case.processes == ProcessCount::One && !case.is_duplicate_harmful();
         assert!(strategy != StrategyId::Mutex || is_trivial, "{case:?}");
         // Advice to move the stock, or to add a backend, is about another case.
-        let is_moved = !case.is_job() && row.store != case.store();
-        if !is_moved && case.has(row.backend) {
+        let is_moved = !case.is_job() && definition.store != case.store();
+        if !is_moved && case.has(definition.backend) {
             let (first, assessment) = assessments(&decision).remove(0);
-            assert!(first == strategy && assessment.is_ok(), "{}: {case:?}", row.name);
+            assert!(first == strategy && assessment.is_ok(), "{}: {case:?}", definition.name);
         }
     }
 }
@@ -122,8 +122,11 @@ fn a_row_is_protected_in_its_database() {
     let case = case(Change::Row, DoubleSale::Forbidden);
     let (others, locks) = fitting(&case);
     for name in others {
-        let row = name.parse::<StrategyId>().unwrap().definition();
-        assert!(row.family() == Family::LockFree && row.store != Store::Redis, "{name}");
+        let definition = name.parse::<StrategyId>().unwrap().definition();
+        assert!(
+            definition.family() == Family::LockFree && definition.store != Store::Redis,
+            "{name}"
+        );
     }
     assert_eq!(locks, ["layered", "fenced", "etcd", "zookeeper"]);
     assert!(rejection(&case, "atomic").contains("your row is in a database"));

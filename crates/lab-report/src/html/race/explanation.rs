@@ -83,8 +83,8 @@ fn pitfall(raced: &StrategyRace<'_>) -> &'static str {
 }
 
 fn failure(raced: &StrategyRace<'_>) -> Option<&'static str> {
-    let row = raced.strategy.definition();
-    Some(match row.expected {
+    let definition = raced.strategy.definition();
+    Some(match definition.expected {
         _ if raced.skips_row_lock() => {
             "A plain `SELECT` locks nothing, even in a transaction. Several buyers read the same \
              stock, and the database committed all their writes."
@@ -97,7 +97,7 @@ fn failure(raced: &StrategyRace<'_>) -> Option<&'static str> {
             "Each process has its own mutex. Buyers in different processes read the same stock and \
              overwrote each other's writes."
         }
-        _ if has_mark(raced, PAUSED) && row.renews_leases => {
+        _ if has_mark(raced, PAUSED) && definition.renews_leases => {
             "The paused buyer could not renew its lock, so the second buyer took over. Nothing \
              rejected the paused buyer's late write."
         }
@@ -128,18 +128,18 @@ fn retry_policy(raced: &StrategyRace<'_>) -> Option<&'static str> {
 }
 
 fn success(raced: &StrategyRace<'_>) -> &'static str {
-    let row = raced.strategy.definition();
-    let is_shared = row.has_lock() && row.expected != Expected::ExactOnOneServer;
+    let definition = raced.strategy.definition();
+    let is_shared = definition.has_lock() && definition.expected != Expected::ExactOnOneServer;
     let mut spans = raced.timelines.iter().flat_map(|it| &it.lanes).flat_map(|lane| &lane.spans);
-    if row.steps.contains(&Step::Take) && has_mark(raced, KILLED) {
+    if definition.steps.contains(&Step::Take) && has_mark(raced, KILLED) {
         return "The first buyer was killed just before its one atomic operation. It held no lock, \
             so nothing blocked the next buyer.";
     }
-    if row.steps.contains(&Step::Take) {
+    if definition.steps.contains(&Step::Take) {
         return "One atomic operation checks and decrements the stock. No other buyer can write in \
             between, so no lock is needed.";
     }
-    if row.steps.contains(&Step::Enqueue) {
+    if definition.steps.contains(&Step::Enqueue) {
         return "Only one consumer at a time takes orders from the queue. If a new consumer takes \
             over, Redis rejects writes from the old consumer.";
     }
@@ -147,21 +147,22 @@ fn success(raced: &StrategyRace<'_>) -> &'static str {
         return if has_mark(raced, EXPIRY) {
             "The first buyer was killed and never released its lock. The next buyer had to wait \
              for the TTL to expire."
-        } else if is_shared || row.locks_rows() {
+        } else if is_shared || definition.locks_rows() {
             "The next buyer waited until the killed buyer's connection, session or lease ended. \
              The backend then released the lock."
         } else {
             "The killed process held no shared lock, so it blocked no other buyer."
         };
     }
-    if raced.is_sorted() && (is_shared || row.locks_rows()) {
+    if raced.is_sorted() && (is_shared || definition.locks_rows()) {
         return "All buyers acquired their locks in the same order, so no circular wait could form.";
     }
     if raced.report.scenario == "deadlock" && has_mark(raced, EXPIRY) {
         return "Each buyer held one lock and waited for a second lock, until a lock expired. To \
             prevent the deadlock, always acquire locks in the same order.";
     }
-    let has_renewed_ttl = row.renews_leases && row.expected != Expected::ExactWhileConnected;
+    let has_renewed_ttl =
+        definition.renews_leases && definition.expected != Expected::ExactWhileConnected;
     if raced.report.scenario == "crash" && has_renewed_ttl && !has_mark(raced, EXPIRY) {
         return "This strategy renews its lock during long work. The lock did not expire, and the \
             next buyer found the product sold out.";
@@ -173,17 +174,17 @@ fn success(raced: &StrategyRace<'_>) -> &'static str {
         return "By chance, no sale was overwritten in this run. Without a row lock, the next run \
             can oversell.";
     }
-    if row.locks_rows() {
+    if definition.locks_rows() {
         return "`SELECT … FOR UPDATE` locks the row until the commit. Each buyer therefore read \
             the stock that the previous buyer had written.";
     }
-    if row.family() == Family::LockFree {
+    if definition.family() == Family::LockFree {
         return "A write succeeds only if the stock has not changed since it was read.";
     }
     if spans.any(|span| span.shade == Shade::Overlap) {
         return "Some purchases ran at the same time, but no sale was overwritten in this run.";
     }
-    if !row.has_lock() {
+    if !definition.has_lock() {
         return "By chance, no two purchases overlapped in this run. Without a lock, they can \
             overlap in the next run.";
     }

@@ -96,21 +96,21 @@ pub async fn strategies(State(app): State<Arc<App>>, headers: HeaderMap) -> Resp
             .into_response();
     }
     let describe = |strategy: StrategyId| {
-        let row = strategy.definition();
+        let definition = strategy.definition();
         let reason = app.shop.unavailable_reason(strategy, &app.backends);
         StrategyReply {
-            name: row.name,
-            summary: row.summary,
-            store: row.store,
+            name: definition.name,
+            summary: definition.summary,
+            store: definition.store,
             lock_service: strategy.definition().lock_service(),
-            expected: row.expected.to_string(),
+            expected: definition.expected.to_string(),
             available: reason.is_none(),
             reason,
-            sells_carts: row.sells_carts(),
-            extends_leases: row.extends_leases,
-            renews_leases: row.renews_leases,
-            steps: row.steps,
-            mistakes: row.mistakes().collect(),
+            sells_carts: definition.sells_carts(),
+            extends_leases: definition.extends_leases,
+            renews_leases: definition.renews_leases,
+            steps: definition.steps,
+            mistakes: definition.mistakes().collect(),
         }
     };
     let strategies = StrategyId::all().filter(|it| !it.is_added()).map(describe).collect();

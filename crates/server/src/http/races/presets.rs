@@ -165,17 +165,19 @@ impl Lesson {
     }
 
     /// What a strategy must be for this lesson, if this one is not.
-    pub fn unmet_requirement(self, row: &Definition) -> Option<&'static str> {
+    pub fn unmet_requirement(self, strategy: &Definition) -> Option<&'static str> {
         match self {
-            Self::MissingTtl | Self::LateRelease if !row.has_redis_lock() => {
+            Self::MissingTtl | Self::LateRelease if !strategy.has_redis_lock() => {
                 Some("a lock in Redis")
             }
-            Self::Deadlock if !row.sells_carts() => {
+            Self::Deadlock if !strategy.sells_carts() => {
                 Some("a strategy that can sell several products in one purchase")
             }
-            Self::Retries | Self::Mistake if !row.has_lock() => Some("a lock"),
-            Self::Transaction if row.is_custom => Some("a built-in row lock"),
-            Self::Transaction if row.family() != Family::LockFree || !row.locks_rows() => {
+            Self::Retries | Self::Mistake if !strategy.has_lock() => Some("a lock"),
+            Self::Transaction if strategy.is_custom => Some("a built-in row lock"),
+            Self::Transaction
+                if strategy.family() != Family::LockFree || !strategy.locks_rows() =>
+            {
                 Some("a strategy whose only lock is a row lock")
             }
             _ => None,

@@ -195,17 +195,17 @@ fn cost(measured: &Measured) -> Markup {
 
 /// Starts a race between the strategy and no lock, or says how to enable that.
 fn race(app: &App, strategy: Option<StrategyId>) -> Markup {
-    let Some(row) = strategy.map(StrategyId::definition) else {
+    let Some(definition) = strategy.map(StrategyId::definition) else {
         return html! { a.button href="/?lesson=pause" { "See a lock fail" } };
     };
     html! {
-        @match app.backends.unavailable_reason(row.id) {
+        @match app.backends.unavailable_reason(definition.id) {
             None if app.admin_token.is_none() => form method="post" action="/races" {
                 input type="hidden" name="lock" value=(StrategyId::None.name());
-                input type="hidden" name="lock" value=(row.name);
+                input type="hidden" name="lock" value=(definition.name);
                 button type="submit" { "Race it against no lock" }
             },
-            None => a.button href={ "/?lock=none&lock=" (row.name) } { "Race it against no lock" },
+            None => a.button href={ "/?lock=none&lock=" (definition.name) } { "Race it against no lock" },
             Some(reason) => details.others {
                 summary { "How to enable this strategy for a race" }
                 p { (flags(&reason)) }

@@ -63,10 +63,10 @@ const SHORTLIST: [ShortlistEntry; 5] = [
 
 const GROUPS: [&str; 3] = ["Data store only", "Distributed locks", "Unsafe baselines"];
 
-fn group(row: &Definition) -> &'static str {
-    match row.family() {
+fn group(strategy: &Definition) -> &'static str {
+    match strategy.family() {
         Family::LockFree => GROUPS[0],
-        Family::Lock if row.is_safe_on_many() => GROUPS[1],
+        Family::Lock if strategy.is_safe_on_many() => GROUPS[1],
         Family::Lock => GROUPS[2],
     }
 }
@@ -112,9 +112,9 @@ pub fn page(shop: &Shop, backends: &Backends, requires_token: bool) -> Page {
 const COSTS: [&str; 3] = ["Hot key", "Uncontended", "p50 latency"];
 
 /// The values for [`COSTS`]. `None` if the strategy is not benchmarked.
-fn costs(row: &Definition) -> Option<[String; 3]> {
+fn costs(strategy: &Definition) -> Option<[String; 3]> {
     let docs::Measured { hot_key_throughput, uncontended_throughput, p50_ms, .. } =
-        docs::measured(row.name).filter(|_| !row.is_custom)?;
+        docs::measured(strategy.name).filter(|_| !strategy.is_custom)?;
     Some([
         format!("{hot_key_throughput}/s"),
         format!("{uncontended_throughput}/s"),
@@ -122,9 +122,9 @@ fn costs(row: &Definition) -> Option<[String; 3]> {
     ])
 }
 
-fn cost_list(row: &Definition) -> Markup {
+fn cost_list(strategy: &Definition) -> Markup {
     html! {
-        @if let Some(costs) = costs(row) {
+        @if let Some(costs) = costs(strategy) {
             dl.costs {
                 @for (name, cost) in COSTS.iter().zip(&costs) {
                     div { dt { (name) } dd { (cost) } }
@@ -165,36 +165,36 @@ fn card(ShortlistEntry { id, title, use_if, risk, also }: &ShortlistEntry) -> Ma
 }
 
 fn entry(strategy: StrategyId, unavailable: Option<&str>, requires_token: bool) -> Markup {
-    let row = strategy.definition();
-    let (class, guarantee) = guarantee(row.expected);
-    let costs = costs(row).unwrap_or_else(|| COSTS.map(|_| "–".to_owned()));
+    let definition = strategy.definition();
+    let (class, guarantee) = guarantee(definition.expected);
+    let costs = costs(definition).unwrap_or_else(|| COSTS.map(|_| "–".to_owned()));
     html! {
         details {
             summary.columns {
-                span { (ui::strategy_name(row.name)) " " small { (strategy.definition().mechanism) } }
+                span { (ui::strategy_name(definition.name)) " " small { (strategy.definition().mechanism) } }
                 span {
                     span.pill.(class) { (guarantee) }
                     @if strategy.definition().is_custom { " " small { "declared" } }
                 }
-                span.store { span.unseen { "Data store: " } (row.store.name()) }
+                span.store { span.unseen { "Data store: " } (definition.store.name()) }
                 @for (name, cost) in COSTS.iter().zip(&costs) {
                     span.number { span.unseen { (name) ": " } (cost) }
                 }
             }
             // The id is inside, so that a link to it opens the entry.
-            div.about #(row.name) {
+            div.about #(definition.name) {
                 dl {
                     dt { "Guarantee" }
                     dd {
                         @if strategy.definition().is_custom { "As declared in your definition: " }
-                        (prose(row.expected.description()))
+                        (prose(definition.expected.description()))
                     }
-                    dt { "Protocol" } dd { (prose(row.summary)) }
-                    dt { "Failure modes" } dd { (prose(row.fails)) }
-                    @if row.has_lock() {
+                    dt { "Protocol" } dd { (prose(definition.summary)) }
+                    dt { "Failure modes" } dd { (prose(definition.fails)) }
+                    @if definition.has_lock() {
                         dt { "Mistakes to try" }
                         dd {
-                            @for (index, mistake) in row.mistakes().enumerate() {
+                            @for (index, mistake) in definition.mistakes().enumerate() {
                                 @if index > 0 { ", " }
                                 a href={ "/docs/mistakes.md#" (mistake.name()) } { (mistake.name()) }
                             }
@@ -203,19 +203,19 @@ fn entry(strategy: StrategyId, unavailable: Option<&str>, requires_token: bool) 
                     @if let Some(name) = strategy.definition().lock_service() {
                         dt { "Lock service" } dd { code { (name) } }
                     }
-                    dt { "Data store" } dd { code { (row.store.name()) } }
+                    dt { "Data store" } dd { code { (definition.store.name()) } }
                     @if let Some(reason) = unavailable {
                         dt { "Not available" } dd.away { (ui::flags(reason)) }
                     }
                 }
-                (cost_list(row))
+                (cost_list(definition))
                 @if unavailable.is_none() && requires_token {
                     // The race form has a field for the token.
-                    a.button href={ "/?lock=" (row.name) } { "Race " (row.name) }
+                    a.button href={ "/?lock=" (definition.name) } { "Race " (definition.name) }
                 } @else if unavailable.is_none() {
                     form method="post" action="/races" {
-                        input type="hidden" name="lock" value=(row.name);
-                        button { "Race " (row.name) }
+                        input type="hidden" name="lock" value=(definition.name);
+                        button { "Race " (definition.name) }
                     }
                 }
             }

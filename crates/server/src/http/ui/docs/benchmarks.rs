@@ -72,15 +72,16 @@ mod tests {
     /// A new strategy has no row until the next `make bench`.
     #[test]
     fn every_benchmarked_strategy_has_figures() {
-        let count = Definition::standard().filter_map(|row| measured(row.name)).count();
+        let count = Definition::standard().filter_map(|strategy| measured(strategy.name)).count();
         assert!(count >= 21, "a released strategy has lost its figures; run `make bench`");
-        for row in Definition::standard().filter(|row| PAGE.contains(&format!("| `{}`", row.name)))
+        for strategy in Definition::standard()
+            .filter(|strategy| PAGE.contains(&format!("| `{}`", strategy.name)))
         {
-            let found = measured(row.name)
+            let found = measured(strategy.name)
                 .map(|it| [it.hot_key_throughput, it.uncontended_throughput, it.p50_ms]);
             let is_number = |figure: &&str| figure.replace(',', "").parse::<f64>().is_ok();
             let is_found = found.is_some_and(|figures| figures.iter().all(is_number));
-            assert!(is_found, "`{}` has {found:?}; run `make bench`", row.name);
+            assert!(is_found, "`{}` has {found:?}; run `make bench`", strategy.name);
         }
     }
 }

@@ -52,12 +52,12 @@ fn suitable(lesson: Lesson) -> impl Iterator<Item = &'static Definition> {
 
 /// Says how to get PostgreSQL, or what is wrong with the configured one.
 fn missing_postgres(app: &App) -> Markup {
-    let row = StrategyId::PostgresRow.definition();
-    let reason = app.backends.unavailable_reason(row.id).unwrap_or_default();
+    let definition = StrategyId::PostgresRow.definition();
+    let reason = app.backends.unavailable_reason(definition.id).unwrap_or_default();
     html! {
         section.race.panel {
             p { strong { "This lesson needs PostgreSQL. " } (ui::flags(&reason)) "." }
-            @if !app.backends.has(row.id) {
+            @if !app.backends.has(definition.id) {
                 p { "In the Locklab repository, this command installs and starts it:" }
                 (ui::code_block("sh", "make run EMBED=postgres"))
             }
@@ -164,18 +164,19 @@ impl Form<'_> {
         let locks = given.iter().filter(|(name, _)| name == "lock");
         let given: Vec<&str> = locks.map(|(_, lock)| lock.as_str()).collect();
         let chosen = if given.is_empty() { lesson.about().locks } else { &given };
-        let is_available =
-            |row: &&Definition| app.shop.unavailable_reason(row.id, &app.backends).is_none();
+        let is_available = |strategy: &&Definition| {
+            app.shop.unavailable_reason(strategy.id, &app.backends).is_none()
+        };
         let unavailable: Vec<&Definition> =
-            suitable(*lesson).filter(|row| !is_available(row)).collect();
+            suitable(*lesson).filter(|strategy| !is_available(strategy)).collect();
         html! {
             fieldset.choices data-most=(LOCKS_MAX) {
                 legend { "Strategies to compare (up to four)" }
-                @for row in suitable(*lesson).filter(is_available) {
-                    @let is_chosen = chosen.contains(&row.name);
-                    label.choice title=(row.summary) {
-                        input type="checkbox" name="lock" value=(row.name) checked[is_chosen];
-                        (row.name)
+                @for strategy in suitable(*lesson).filter(is_available) {
+                    @let is_chosen = chosen.contains(&strategy.name);
+                    label.choice title=(strategy.summary) {
+                        input type="checkbox" name="lock" value=(strategy.name) checked[is_chosen];
+                        (strategy.name)
                     }
                 }
                 @if let Some(first) = unavailable.first() {
