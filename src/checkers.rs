@@ -14,7 +14,7 @@ use std::{
 use clap::{Args, ValueHint};
 
 use locklab_cli::OutputArgs;
-use locklab_experiments::{ScenarioError, output::Progress};
+use locklab_scenarios::{ScenarioError, output::Progress};
 
 // No doc comment, because clap would show it instead of that of `A`, which describes the command.
 #[derive(Args)]

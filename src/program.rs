@@ -21,10 +21,10 @@ use crate::checkers::{
     check_app::{self, CheckAppCommand},
 };
 use locklab_cli::{CommandLine, Config, EXIT_FAILURE, EXIT_USAGE, LabCommand, LogFormat};
-use locklab_experiments::ScenarioError;
 use locklab_lab::{http_client, latency};
 use locklab_locks::wait::precise_timer;
 use locklab_proc::revision;
+use locklab_scenarios::ScenarioError;
 use locklab_server::{manual_page, run_server, server::ServerError, signals::Signals, telemetry};
 
 /// The shutdown timeout for blocking threads, such as DNS lookups and terminal prompts.
@@ -165,7 +165,7 @@ async fn run_command(command: &Command, config: &Config) -> ExitCode {
             run_scenario(config, APP_REPORT_TIMEOUT, run).await
         }
         Command::Lab(LabCommand::Scenario(requested)) => {
-            let run = async |config: &Config| locklab_experiments::run(config, requested).await;
+            let run = async |config: &Config| locklab_scenarios::run(config, requested).await;
             run_scenario(config, REPORT_TIMEOUT, run).await
         }
         Command::Lab(LabCommand::Completions(args)) => {

@@ -5,8 +5,8 @@ use futures_util::TryFutureExt;
 use super::{CheckerCommand, ci_output::CiOutput, isolation, print_example, run_with_spinner};
 use locklab_check::CheckArgs;
 use locklab_cli::Config;
-use locklab_experiments::{ScenarioError, output::print_report_with};
 use locklab_report::{ci::Case, text::CheckText};
+use locklab_scenarios::{ScenarioError, output::print_report_with};
 
 /// The name of the subcommand.
 pub const NAME: &str = "check";

@@ -12,11 +12,11 @@ use serde::Serialize;
 use super::{CheckerCommand, ci_output::CiOutput, isolation, print_example, run_with_spinner};
 use locklab_check::app::{self, AppReport, CheckAppArgs, Listener, Project};
 use locklab_cli::{Config, OutputArgs};
-use locklab_experiments::{
+use locklab_report::Report;
+use locklab_scenarios::{
     ScenarioError,
     output::{Document, Progress, print_report_with, print_text},
 };
-use locklab_report::Report;
 
 /// The name of the subcommand.
 pub const NAME: &str = "check-app";

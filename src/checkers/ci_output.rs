@@ -10,11 +10,11 @@ use std::{
 use tokio::time::Instant;
 
 use locklab_cli::GithubActions;
-use locklab_experiments::{
+use locklab_report::ci::{self, Case, Status};
+use locklab_scenarios::{
     ScenarioError,
     output::{EXIT_NOT_MEASURED, check_writable, write_file},
 };
-use locklab_report::ci::{self, Case, Status};
 
 pub struct CiOutput {
     suite: String,

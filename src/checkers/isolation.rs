@@ -8,7 +8,7 @@ use std::{
 
 use super::ci_output::CiOutput;
 use locklab_check::{Isolation, Unavailable};
-use locklab_experiments::ScenarioError;
+use locklab_scenarios::ScenarioError;
 
 /// `isolation` is the setting of the subcommand `name`, or what is wrong with it. The error is the
 /// exit code, whose cause has been reported.

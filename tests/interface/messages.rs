@@ -19,7 +19,7 @@ const FOREIGN: &[(&str, &str)] = &[
     ("crates/locks/src/clients/", "/"),
     // Scripts that run other programs.
     ("crates/embedded/", "--"),
-    ("crates/experiments/src/harness/faults/netns.rs", "--net"),
+    ("crates/scenarios/src/harness/faults/netns.rs", "--net"),
     // What `check-app` passes to an application, and flags of Bundler, curl, MariaDB, Node and workers.
     ("checkers/check/src/app/testbed/environment.rs", "MYSQL_"),
     ("checkers/check/src/app/testbed/environment.rs", "POSTGRES_"),
@@ -218,7 +218,7 @@ fn messages_name_only_what_exists() {
     let mut unknown = BTreeSet::new();
     for (place, message) in &messages {
         // A scenario's messages may advise only its own flags.
-        let folders = ["crates/experiments/src/", "crates/", "checkers/"];
+        let folders = ["crates/scenarios/src/", "crates/", "checkers/"];
         let module = folders.into_iter().find_map(|folder| place.strip_prefix(folder));
         let module =
             if place.starts_with("checkers/check/src/app") { Some("check_app") } else { module };

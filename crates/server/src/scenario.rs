@@ -10,8 +10,8 @@ use crate::{
     lab::HttpLab,
 };
 use locklab_cli::Config;
-use locklab_experiments::ScenarioError;
 use locklab_lab_report::LabReport;
+use locklab_scenarios::ScenarioError;
 
 /// Runs requested races one at a time, until `stop` is cancelled. Rejects all of them if the
 /// history is too small to audit a race.
@@ -52,7 +52,7 @@ async fn run_race(
     stop: &CancellationToken,
 ) -> Result<LabReport, ScenarioError> {
     let run_on_lab =
-        |command| locklab_experiments::run_on_lab(&lab.inner, config, command, &race.watched, stop);
+        |command| locklab_scenarios::run_on_lab(&lab.inner, config, command, &race.watched, stop);
     let mut joined = run_on_lab(&race.commands[0]).await?;
     for command in &race.commands[1..] {
         if joined.is_partial {

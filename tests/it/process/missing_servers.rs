@@ -2,9 +2,9 @@
 
 use clap::Parser;
 use locklab_cli::Cli;
-use locklab_experiments::ScenarioError;
 use locklab_lab::Lab;
 use locklab_locks::error::BackendError;
+use locklab_scenarios::ScenarioError;
 use locklab_shop::strategy::server::Backend;
 use reqwest::{Method, header::ACCEPT};
 

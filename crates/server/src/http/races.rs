@@ -18,10 +18,10 @@ use tokio::{
 
 use self::{example::Example, params::RaceRequest};
 use locklab_api::response::problem::Problem;
-use locklab_experiments::ProgressHandle;
 use locklab_lab_report::{LabReport, html};
 use locklab_locks::token::OwnerToken;
 use locklab_report::provenance;
+use locklab_scenarios::ProgressHandle;
 
 /// How many races are kept.
 pub const RACES_MAX: usize = 50;

@@ -4,8 +4,8 @@ use std::{io, net::SocketAddr, process::ExitStatus};
 
 use crate::telemetry::TelemetryError;
 use locklab_cli::{EXIT_FAILURE, EXIT_USAGE};
-use locklab_experiments::system_hint;
 use locklab_lab::error::LabError;
+use locklab_scenarios::system_hint;
 
 /// Why the server could not start, or did not shut down cleanly.
 #[derive(Debug, thiserror::Error)]

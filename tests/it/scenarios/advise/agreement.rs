@@ -3,7 +3,7 @@
 
 use super::cases::{self, without_tags};
 use crate::support::{binary::text, locklab_server::Server, repository::read};
-use locklab_experiments::decision::Decision;
+use locklab_scenarios::decision::Decision;
 
 /// A text without line breaks and Markdown, in lower case.
 fn plain(text: &str) -> String {

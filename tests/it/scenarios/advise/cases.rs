@@ -3,7 +3,7 @@
 use std::process::Output;
 
 use crate::support::binary::{command, output};
-use locklab_experiments::decision::Decision;
+use locklab_scenarios::decision::Decision;
 
 /// The decision at every leaf of the tree.
 pub fn all() -> Vec<Decision> {

@@ -7,7 +7,7 @@ use super::{
     sql_script::{Database, section, statements},
 };
 use crate::support::redis_server::Redis;
-use locklab_experiments::decision::Decision;
+use locklab_scenarios::decision::Decision;
 
 const TABLES: &str = "CREATE TABLE item (id VARCHAR(9) PRIMARY KEY, stock INT, fence INT);\n\
                       INSERT INTO item VALUES ('i', 0, 0);\n\

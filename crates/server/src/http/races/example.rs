@@ -12,9 +12,9 @@ use tokio_util::sync::CancellationToken;
 
 use super::presets::{Lesson, flag};
 use locklab_cli::Config;
-use locklab_experiments::{ProgressHandle, run_on_lab};
 use locklab_lab::Lab;
 use locklab_lab_report::{LabReport, html};
+use locklab_scenarios::{ProgressHandle, run_on_lab};
 
 /// How long a request for the first page waits for the race. It usually takes a tenth of that.
 const READY_TIMEOUT: Duration = Duration::from_secs(2);

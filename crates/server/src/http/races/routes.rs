@@ -38,7 +38,7 @@ use locklab_api::{
     },
     response::{json::Json, problem::Problem},
 };
-use locklab_experiments::CurrentStep;
+use locklab_scenarios::CurrentStep;
 
 const RENDER_INTERVAL: Duration = Duration::from_millis(250);
 

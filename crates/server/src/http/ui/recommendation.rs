@@ -15,8 +15,8 @@ use crate::http::{
     },
 };
 use locklab_api::request::params::pairs;
-use locklab_experiments::decision::{Answer, Decision, Question};
 use locklab_report::html::prose;
+use locklab_scenarios::decision::{Answer, Decision, Question};
 use locklab_shop::strategy::StrategyId;
 use locklab_workers::{EXAMPLES, SEMAPHORE_EXAMPLES};
 
