@@ -33,7 +33,7 @@ const REFERENCE: StrategyId = StrategyId::Safe;
 const LONG_ROUNDS: u32 = 3;
 
 struct Results {
-    row: &'static Definition,
+    strategy: &'static Definition,
     round_trips: u32,
     alone: Workload,
     hot: Workload,
@@ -111,7 +111,7 @@ pub async fn run(page: Option<&str>) -> Result<(), Cause> {
 fn redis_or_row_lock(all: &[Results], uncontended: &[Estimate], hot: &[Estimate]) -> String {
     let rows = ["safe-postgres", "postgres-row", "safe-mysql", "mysql-row"].into_iter().filter_map(
         |name| {
-            let index = all.iter().position(|it| it.row.name == name)?;
+            let index = all.iter().position(|it| it.strategy.name == name)?;
             let local =
                 vec![format!("`{name}`"), uncontended[index].describe(), hot[index].describe()];
             Some([local, remote_cells(&all[index])].concat())
@@ -129,7 +129,7 @@ fn uncontended(all: &[Results], throughputs: &[Estimate]) -> String {
     let columns = ["p50, ms", "p99, ms", "round trips", "protocol minimum"];
     ranked_table(all, throughputs, &columns, |it| {
         let latencies = [0.5, 0.99].map(|part| figure(it.alone.latency(part)));
-        let counts = [it.round_trips, it.row.round_trips_needed].map(|it| it.to_string());
+        let counts = [it.round_trips, it.strategy.round_trips_needed].map(|it| it.to_string());
         [latencies, counts].concat()
     })
 }
@@ -152,9 +152,9 @@ fn ranked_table(
     let mut sorted: Vec<(&Results, &Estimate)> = all.iter().zip(throughputs).collect();
     sorted.sort_by(|(_, one), (_, other)| other.median.total_cmp(&one.median));
     let rows = sorted.into_iter().map(|(it, own)| {
-        let mark = if it.row.is_safe_on_many() { "" } else { "†" };
-        let name = format!("`{}`{mark}", it.row.name);
-        let store = match it.row.store {
+        let mark = if it.strategy.is_safe_on_many() { "" } else { "†" };
+        let name = format!("`{}`{mark}", it.strategy.name);
+        let store = match it.strategy.store {
             Store::Redis => "Redis",
             Store::Postgres => "PostgreSQL",
             Store::MySql => "MySQL",
@@ -176,7 +176,7 @@ mod tests {
     #[test]
     fn tables_are_sorted_and_show_ties() {
         let all = [StrategyId::Safe, StrategyId::None, StrategyId::PostgresRow].map(|id| Results {
-            row: id.definition(),
+            strategy: id.definition(),
             round_trips: 9,
             alone: Workload::recorded(&[], &[2e-3, 10e-3]),
             hot: Workload::recorded(&[], &[1.6e-3, 8e-3]),
@@ -217,7 +217,7 @@ mod tests {
     fn the_page_has_the_round_trips_that_the_tests_assert() {
         let rows = Definition::standard()
             .filter(|strategy| PAGE.contains(&format!("\n| `{}`", strategy.name)));
-        assert!(rows.count() >= 21, "a released strategy has lost its row; run `make bench`");
+        assert!(rows.count() >= 21, "a standard strategy has lost its row; run `make bench`");
         for strategy in Definition::standard() {
             let start = format!("| `{}`", strategy.name);
             // A new strategy has no row until the next `make bench`.

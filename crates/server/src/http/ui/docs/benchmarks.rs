@@ -73,7 +73,7 @@ mod tests {
     #[test]
     fn every_benchmarked_strategy_has_figures() {
         let count = Definition::standard().filter_map(|strategy| measured(strategy.name)).count();
-        assert!(count >= 21, "a released strategy has lost its figures; run `make bench`");
+        assert!(count >= 21, "a standard strategy has lost its figures; run `make bench`");
         for strategy in Definition::standard()
             .filter(|strategy| PAGE.contains(&format!("| `{}`", strategy.name)))
         {
