@@ -2,7 +2,10 @@
 
 mod imports;
 
-use std::path::Path;
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    path::Path,
+};
 
 use locklab_shop::{metrics::exporter, registry::Definition};
 
@@ -47,20 +50,36 @@ fn no_import_cycles() {
     assert_eq!(find_cycle(&imports(&sources())), None, "these files import each other");
 }
 
-/// An edit of the judge must compile no code or test of the lab.
-#[test]
-fn only_the_facades_depend_on_the_checkers() {
-    let lock_file = read("Cargo.lock");
-    let dependents = |name: &str| -> Vec<&str> {
-        let packages = lock_file.split("[[package]]");
-        let dependents = packages.filter(|package| package.contains(&format!("\n \"{name}\",")));
-        dependents.filter_map(|package| package.split('"').nth(1)).collect()
+/// The packages of this workspace that a package imports, directly or not.
+fn packages_below(folder: &str) -> BTreeSet<String> {
+    let manifest = read(&format!("{folder}/Cargo.toml"));
+    let (_, dependencies) = manifest.split_once("\n[dependencies]\n").unwrap_or_default();
+    let lines = dependencies.lines().take_while(|line| !line.starts_with("[dev-"));
+    let names = lines.filter_map(|line| line.strip_prefix("locklab-")?.split(['.', ' ']).next());
+    let with_its_own = |name: &str| {
+        let root = if name == "check" { "checkers" } else { "crates" };
+        packages_below(&format!("{root}/{name}")).into_iter().chain([name.to_owned()])
     };
-    assert_eq!(dependents("locklab-check"), ["locklab"]);
-    assert_eq!(dependents("locklab"), [""; 0]);
-    for lab in ["locklab-shop", "locklab-locks"] {
-        assert!(!dependents(lab).contains(&"locklab-check"), "{lab}");
+    names.flat_map(with_its_own).collect()
+}
+
+/// So a change to a lock compiles no checker, and a change to a checker no code of the lab.
+#[test]
+fn packages_import_what_their_table_lists() {
+    let page = read("crates/README.md");
+    let (_, table) = page.split_once("| package | responsibility | imports |\n").unwrap();
+    let rows = Vec::from_iter(table.lines().skip(1).take_while(|row| !row.is_empty()));
+    let mut below = BTreeMap::<&str, BTreeSet<String>>::new();
+    for row in rows.into_iter().rev() {
+        let folder = row.split('`').nth(1).unwrap().trim_end_matches('/');
+        let listed = row.rsplit('|').nth(1).unwrap().split('`').skip(1).step_by(2);
+        let allowed: BTreeSet<_> =
+            listed.flat_map(|it| below[it].iter().cloned().chain([it.to_owned()])).collect();
+        assert_eq!(packages_below(if folder == "src" { "." } else { folder }), allowed, "{folder}");
+        below.insert(folder.rsplit('/').next().unwrap(), allowed);
     }
+    assert!(!below["check"].contains("locks") && !below["server"].contains("check"));
+    assert!(!below["api"].contains("cli"));
 }
 
 #[test]
