@@ -158,7 +158,7 @@ pub async fn assert_survive_lease_expiry(
         match strategy.expected {
             Expected::Oversells | Expected::ExactOnOneServer => {}
             Expected::ExactWhileRenewed => {
-                renew_during_long_work(backends, &servers, strategy).await
+                renew_during_long_work(backends, &servers, strategy).await;
             }
             Expected::Exact if !strategy.renews_leases => {
                 interleave_two_buyers(servers.each_ref(), strategy).await;
