@@ -1,7 +1,5 @@
 //! Scenarios: CLI experiments that show how locks behave when their holders or servers fail. Each
-//! is a module that produces a [`locklab_report::Report`].
-//!
-//! Internal to Locklab: any version may change or remove these items.
+//! is a module that produces a [`LabReport`](locklab_lab_report::LabReport).
 
 mod advise;
 mod anomaly;
