@@ -11,6 +11,7 @@ pub struct Purchase {
     pub session: i64,
     #[serde(flatten)]
     pub read_stock: StockRead,
+    #[serde(rename = "did")]
     pub outcome: PurchaseResult,
 }
 
