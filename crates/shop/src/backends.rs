@@ -270,8 +270,8 @@ impl Backends {
                  not open one: {why}"
             ));
         }
-        if uses_watch
-            && let Some(why) = self.redis.reason_against_sending(redis_acl::OPTIMISTIC_COMMAND)
+        if let Some(command) = definition.needed_command
+            && let Some(why) = self.redis.reason_against_sending(command)
         {
             return Some(format!("redis: {why}"));
         }

@@ -62,7 +62,8 @@ pub struct Definition {
     pub extends_leases: bool,
     /// Whether its leases are renewed while their holders work.
     pub renews_leases: bool,
-    /// Whether the user has defined it, so that Locklab has neither tested nor benchmarked it.
+    /// Whether the user has defined it, so that Locklab has neither tested nor benchmarked it. The
+    /// registry clears this for the strategies in `BUILT_IN`.
     pub is_custom: bool,
 
     /// The caption of its card in a race, for a reader who does not know its name.
@@ -92,6 +93,8 @@ pub struct Definition {
     pub(crate) has_own_layout: bool,
     /// Whether its lock does not implement `Lock::holders`. Known only once the lock is built.
     pub(crate) lacks_holders: Arc<AtomicBool>,
+    /// A Redis command that other strategies do without. It is unavailable while that is denied.
+    pub(crate) needed_command: Option<&'static str>,
     pub(super) base_store: Store,
 }
 
@@ -139,6 +142,7 @@ impl Definition {
             renews_leases,
             is_custom: true,
             has_own_layout: true,
+            needed_command: base.definition().needed_command,
             base_store: store,
             ..Self::new(name, exclusion, constructor)
         }
@@ -183,6 +187,7 @@ impl Definition {
             constructor,
             has_own_layout: false,
             lacks_holders: Arc::default(),
+            needed_command: None,
             base_store: Store::Redis,
         }
     }
@@ -235,6 +240,11 @@ impl Definition {
 
     pub(crate) fn steps(self, steps: &'static [Step]) -> Self {
         Self { steps, ..self }
+    }
+
+    /// Declares that it sends this one of `redis_acl::OPTIONAL_COMMANDS`.
+    pub(crate) fn needs(self, command: &'static str) -> Self {
+        Self { needed_command: Some(command), ..self }
     }
 
     /// Declares that its lock renews its leases.

@@ -5,6 +5,7 @@
 use std::sync::Arc;
 
 use crate::{
+    backends::redis_acl::OPTIMISTIC_COMMAND,
     lock_free::optimistic::Optimistic,
     registry::definition::{Constructor, Definition},
     strategy::{Exclusion, commands::READ},
@@ -15,6 +16,7 @@ pub(super) fn definition() -> Definition {
         Ok(Arc::new(Optimistic::new(Arc::clone(&backends.redis))))
     });
     Definition::new("optimistic", Exclusion::Version, build)
+        .needs(OPTIMISTIC_COMMAND)
         .title("Optimistic locking in Redis")
         .summary("The request uses WATCH and MULTI/EXEC, and retries if the stock has changed.")
         .fails("When many requests conflict, their retries waste work.")
