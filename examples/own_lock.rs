@@ -25,10 +25,11 @@ fn main() -> Result<ExitCode, RegisterError> {
 /// Acquires as `safe` does, but releases with UNLINK. Override `grant` to acquire differently.
 struct Unlink;
 
-/// Without the PUBLISH, buyers with `retry=notify` are not woken by a release.
+/// Without the PUBLISH, buyers with `retry=notify` are not woken by a release. It uses `pcall`, so
+/// that a user without permission to publish can still release.
 const RELEASE: &str = "
     if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end
-    redis.call('PUBLISH', ARGV[2], '')
+    redis.pcall('PUBLISH', ARGV[2], '')
     return redis.call('UNLINK', KEYS[1])";
 
 impl KeyLockVariant for Unlink {
