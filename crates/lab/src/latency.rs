@@ -2,8 +2,6 @@
 //!
 //! Only the process that was given the flag runs relays. Its children connect through them, and
 //! keep a copy of the values for their metrics and error messages.
-//!
-//! Internal to Locklab: any version may change or remove these items.
 
 mod publisher;
 mod relay;

@@ -13,16 +13,13 @@ use crate::support::{
 /// The commands that give a user the rights that deploy/redis-acl.txt names.
 pub fn documented_acl() -> Vec<String> {
     let page = repository::read("deploy/redis-acl.txt");
-    page.lines()
-        .filter(|queue_length| queue_length.starts_with("ACL SETUSER shop "))
-        .map(str::to_owned)
-        .collect()
+    page.lines().filter(|line| line.starts_with("ACL SETUSER shop ")).map(str::to_owned).collect()
 }
 
 /// Creates a user with exactly these permissions, and returns its URL.
 pub async fn create_restricted_user(redis: &Redis) -> String {
-    for queue_length in documented_acl() {
-        let () = redis.send(&queue_length.split(' ').collect::<Vec<_>>()).await;
+    for line in documented_acl() {
+        let () = redis.send(&line.split(' ').collect::<Vec<_>>()).await;
     }
     redis.url().replace("redis://", "redis://shop:PASSWORD@")
 }

@@ -30,7 +30,8 @@ const SECOND: &str = "second buyer";
 const THIRD: &str = "third buyer";
 /// The TTL of the later buyers, whose locks must not expire.
 const LONG_TTL: Duration = Duration::from_secs(10);
-/// Spreads the events over the timeline. Their order does not depend on it.
+/// Spreads the events over the timeline. Their order does not depend on it. It is also the third
+/// buyer's work and wait, and three of them must fit in [`LONG_TTL`].
 const GAP: Duration = Duration::from_millis(200);
 
 struct Observed {
