@@ -115,7 +115,7 @@ async fn report_is_printed_before_a_slow_teardown() {
     let interrupt = async |scenario: &str| {
         let redis = Redis::start().await;
         let mut command = command(&[scenario, "--lock=safe", "--processes=1", "--json"]);
-        command.args(["--delay=8s", "--ttl=60s", "--redis-url", &redis.url()]);
+        command.args(["--work=8s", "--ttl=60s", "--redis-url", &redis.url()]);
         let child = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
         let is_held = async || !redis.send::<Vec<String>>(&["KEYS", "lock:*"]).await.is_empty();
         until("a buyer has the lock", is_held).await;
