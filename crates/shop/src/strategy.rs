@@ -7,12 +7,15 @@ pub mod server;
 
 use std::fmt;
 
+use serde::Serialize;
 use strum::{Display, IntoStaticStr};
+use utoipa::ToSchema;
 
 pub use self::{id::StrategyId, map::StrategyMap};
 
 /// What keeps concurrent purchases of a product apart.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
 pub enum Exclusion {
     /// Nothing.
     None,
@@ -41,8 +44,10 @@ pub enum Family {
 /// What a strategy promises, for as long as its store keeps the writes that it has confirmed. The
 /// test suite fails if it breaks this promise, and also if one that is said to oversell is not seen
 /// to.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, IntoStaticStr)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, IntoStaticStr, Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case")]
+#[schema(as = Guarantee)]
 pub enum Expected {
     /// Oversells under any concurrency.
     Oversells,
@@ -66,6 +71,18 @@ pub enum Expected {
 }
 
 impl Expected {
+    /// Whether one process sells correctly while nothing fails, and its work ends within the TTL.
+    #[must_use]
+    pub fn is_correct(self) -> bool {
+        self != Self::Oversells
+    }
+
+    /// Like [`Self::is_correct`], for work that outlasts the TTL.
+    #[must_use]
+    pub fn is_correct_after_ttl(self) -> bool {
+        !matches!(self, Self::Oversells | Self::OversellsOrSticks | Self::ExactWithinTtl)
+    }
+
     /// The guarantee in plain terms, for pages and reports.
     #[must_use]
     pub fn description(self) -> &'static str {
@@ -94,7 +111,8 @@ impl Expected {
     }
 }
 
-/// The `expected` member of `/strategies`. Load tests parse it, so the wording must not change.
+/// The `expected` member of `/strategies`. Users' copies of the load tests parse it, so the
+/// wording must not change.
 impl fmt::Display for Expected {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {

@@ -228,6 +228,8 @@ async fn status_endpoints_describe_the_server() {
             request deletes the key only if it is still the owner.",
         "store": "redis",
         "lock_service": "redis",
+        "exclusion": "lease", "guarantee": "exact_within_ttl",
+        "correct": true, "correct_after_ttl": false,
         "expected": "exact while work < ttl", "available": true, "reason": null,
         "sells_carts": true,
         "extends_leases": false,

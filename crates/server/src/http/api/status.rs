@@ -35,7 +35,7 @@ use locklab_shop::{
     backends::BackendStatus,
     mistake::Mistake,
     strategy::{
-        StrategyId,
+        Exclusion, Expected, StrategyId,
         server::{Backend, Store},
     },
 };
@@ -60,8 +60,16 @@ pub struct StrategyReply {
     store: Store,
     /// The server that grants the strategy's leases; null if no server does.
     lock_service: Option<&'static str>,
+    /// What keeps concurrent purchases of a product apart.
+    exclusion: Exclusion,
     /// The strategy's guarantee. The test suite verifies it, unless the strategy is your own.
+    guarantee: Expected,
+    /// The guarantee in words.
     expected: String,
+    /// Whether one process sells correctly while nothing fails, and its work ends within the TTL.
+    correct: bool,
+    /// Whether it also sells correctly if the work outlasts the TTL.
+    correct_after_ttl: bool,
     /// Whether the strategy is currently available.
     available: bool,
     /// Why the strategy is unavailable, and how to fix that; null if it is available.
@@ -103,7 +111,11 @@ pub async fn strategies(State(app): State<Arc<App>>, headers: HeaderMap) -> Resp
             summary: definition.summary,
             store: definition.store,
             lock_service: strategy.definition().lock_service(),
+            exclusion: definition.exclusion,
+            guarantee: definition.expected,
             expected: definition.expected.to_string(),
+            correct: definition.expected.is_correct(),
+            correct_after_ttl: definition.expected.is_correct_after_ttl(),
             available: reason.is_none(),
             reason,
             sells_carts: definition.sells_carts(),
