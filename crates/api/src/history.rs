@@ -175,7 +175,7 @@ fn lines(history: &[Record]) -> String {
 }
 
 fn replies(record: &Record) -> impl Iterator<Item = EventReply<'_>> {
-    let Record { order_id, server, clock, store_clock, lock, run_id, events } = record;
+    let Record { order_id, server, clock, store_clock, lock, run_id, events, .. } = record;
     let run_id = run_id.as_ref().map(RunId::as_str);
     let store_clock = *store_clock;
     events.iter().map(move |event| EventReply {

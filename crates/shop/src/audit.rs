@@ -19,12 +19,14 @@ mod intervals;
 mod leases;
 mod mistakes;
 mod sales;
+mod tested;
 #[cfg(test)]
 mod tests;
 
 use serde::Serialize;
 use utoipa::ToSchema;
 
+pub use self::tested::Tested;
 use self::{findings::Findings, leases::LeaseOverlaps};
 use crate::{
     history::{Record, trace::Traces},
@@ -39,6 +41,9 @@ pub struct AuditResult {
     /// No sale may use a stale read, and fencing tokens must never decrease. Every client must have
     /// received a correct response.
     pub ok: bool,
+    /// Whether the purchases put their strategy to the test. Unless this is `yes`, a broken lock
+    /// may have passed too.
+    pub tested: Tested,
     /// Units sold beyond the initial stock.
     pub oversold: i64,
     /// Units that were sold but are still in stock, because a later write overwrote the sale.
@@ -123,8 +128,11 @@ pub fn judge(tally: &Tally, history: &[Record], recorded: u64) -> AuditResult {
     mistakes::report(&traces, &mut findings);
     let leases = leases::judge(&traces, &mut findings);
     let LeaseOverlaps { grants, beliefs, unclear, .. } = leases;
+    let has_raced = tally.lost_updates() > 0 || tally.oversold() > 0 || effects.interleaved > 0;
+    let is_whole = dropped == 0 && effects.unexplained <= 0;
     AuditResult {
         ok,
+        tested: tested::judge(history, &traces, has_raced, is_whole),
         oversold: tally.oversold(),
         lost_updates: tally.lost_updates(),
         overlaps: Overlaps { grants, beliefs, effects: effects.interleaved, unclear },

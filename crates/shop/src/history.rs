@@ -25,8 +25,8 @@ use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 use utoipa::ToSchema;
 
-use crate::{history::store_clock::StoreClock, outcome::Outcome, run_id::RunId};
-use locklab_locks::step::Step;
+use crate::{history::store_clock::StoreClock, mistake::Mistake, outcome::Outcome, run_id::RunId};
+use locklab_locks::{step::Step, wait::RetryPolicy};
 
 /// One instance's events for one order. A long order has several records.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -45,6 +45,16 @@ pub struct Record {
     /// The load test that the order belongs to, if its client named one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub run_id: Option<RunId>,
+    /// The order's retry policy, unless that is `none`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub retry: Option<RetryPolicy>,
+    /// How the order was told to misuse its lock, whether or not it came to that.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub mistake: Option<Mistake>,
+    /// Whether the order found a lock held, or waited behind another. Only its last record says so,
+    /// and only under a strategy that has waiters.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub contended: Option<bool>,
     /// What happened, in the order of time.
     pub events: Vec<Event>,
 }

@@ -251,6 +251,7 @@ impl Shop {
             observer.diagnose(failure).await;
             receipt.outcome = failure.outcome();
         }
+        recorder.note_contention(observer.is_contended());
         recorder.end(&completion_event(&receipt));
         if receipt.outcome.is_decided() && !matches!(receipt.failure, Some(Failure::Absent(_))) {
             for Item { product, .. } in &order.items {

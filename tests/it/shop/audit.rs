@@ -8,7 +8,7 @@ use locklab_shop::{
     product::Product,
     registry::Definition,
     stock::stores::Stocks,
-    strategy::{Expected, Family, server::Store},
+    strategy::{Exclusion, Expected, Family, server::Store},
 };
 use reqwest::StatusCode;
 use serde_json::Value;
@@ -84,6 +84,12 @@ async fn a_purchase_is_recorded_step_by_step() {
         assert_eq!((&audit["ok"], &audit["events"]), (&true.into(), &expected.len().into()));
         assert_eq!((overlaps(&audit), &audit["unknown"]), ([0, 0, 0], &0.into()), "{audit}");
         assert_eq!(audit["gaps"], Value::Array(Vec::new()), "{name}");
+        let tested = match strategy.exclusion {
+            Exclusion::Atomic => "yes",
+            Exclusion::None => "race_missed",
+            _ => "no_overlap",
+        };
+        assert_eq!(audit["tested"], tested, "{name}");
     }
 }
 

@@ -210,6 +210,9 @@ impl StockDriver {
                 lock: "safe".into(),
                 store_clock: None,
                 run_id: None,
+                retry: None,
+                mistake: None,
+                contended: None,
                 events: vec![Event { at_ns: number, kind: EventKind::Ok }],
             },
         };

@@ -3,6 +3,7 @@
 mod cross_clock;
 mod overlaps;
 mod properties;
+mod tested;
 
 use super::*;
 use crate::{

@@ -29,6 +29,9 @@ pub fn record(order_id: &str, server: &str, events: &[Event]) -> Record {
         lock: "safe".into(),
         store_clock: None,
         run_id: None,
+        retry: None,
+        mistake: None,
+        contended: None,
         events: events.to_vec(),
     }
 }

@@ -29,7 +29,9 @@ use crate::{
     stock::{PendingRecord, ledger::Generation},
     strategy::{StrategyId, server::Store},
 };
-use locklab_locks::{lease::suspension::Suspension, metrics::Registry, token::OwnerToken};
+use locklab_locks::{
+    lease::suspension::Suspension, metrics::Registry, token::OwnerToken, wait::RetryPolicy,
+};
 
 /// How many records may wait to be sent to one store.
 const QUEUE_MAX: usize = 16_384;
@@ -118,6 +120,8 @@ impl Recorder {
         let products = order.items.iter().map(|item| &item.product);
         let mut recorder = self.attach(order.strategy, &order.id, order.run_id.clone(), products);
         (recorder.store, recorder.releases_on_drop) = (order.store(), true);
+        recorder.retry = Some(order.patience.policy).filter(|it| *it != RetryPolicy::None);
+        recorder.mistake = order.mistake;
         for (index, item) in order.items.iter().enumerate() {
             recorder.note(index, EventKind::Invoke { quantity: item.quantity });
         }
@@ -148,6 +152,9 @@ impl Recorder {
             order_id: order_id.clone(),
             strategy,
             run_id,
+            retry: None,
+            mistake: None,
+            contended: None,
             store: strategy.definition().store,
             item_logs,
             releases_on_drop: false,
@@ -221,6 +228,9 @@ pub struct OrderRecorder {
     order_id: OwnerToken,
     pub(crate) strategy: StrategyId,
     run_id: Option<RunId>,
+    retry: Option<RetryPolicy>,
+    mistake: Option<Mistake>,
+    contended: Option<bool>,
     store: Store,
     /// One for each item; none if nothing is recorded.
     item_logs: Vec<ItemLog>,
@@ -294,6 +304,11 @@ impl OrderRecorder {
         }
     }
 
+    /// Records whether the order has found a lock held, or has waited behind another.
+    pub(crate) fn note_contention(&mut self, is_contended: bool) {
+        self.contended = self.strategy.definition().has_waiters().then_some(is_contended);
+    }
+
     /// Records how the order ended, and sends the record.
     pub fn end(mut self, kind: &EventKind) {
         self.releases_on_drop = false;
@@ -319,6 +334,9 @@ impl OrderRecorder {
                 store_clock: None,
                 lock: self.strategy.name().into(),
                 run_id: self.run_id.clone(),
+                retry: self.retry,
+                mistake: self.mistake,
+                contended: self.contended,
                 events: std::mem::take(&mut item_log.events),
             };
             let product = item_log.product.clone();

@@ -1,0 +1,162 @@
+//! What `tested` says of two purchases of one unit.
+
+use locklab_locks::wait::RetryPolicy;
+
+use crate::{
+    audit::{Tested, judge},
+    history::{
+        Event, EventKind, Record,
+        examples::{event, record},
+    },
+    mistake::Mistake,
+    outcome::Outcome,
+    stock::ledger::Tally,
+    strategy::StrategyId,
+};
+
+const SOLD_OUT: Tally = Tally { initial: 1, stock: 0, sold: 1 };
+
+fn purchase(id: &str, lock: &'static str, events: &[Event]) -> Record {
+    let has_waiters = lock.parse::<StrategyId>().unwrap().definition().has_waiters();
+    Record { lock: lock.into(), contended: has_waiters.then_some(false), ..record(id, "a", events) }
+}
+
+/// Sends its write at 50, and ends at 60.
+fn winner(lock: &'static str) -> Record {
+    let fencing_token = None;
+    let written =
+        EventKind::Written { since_ns: 50, stock: 0, quantity: 1, sold: 1, fencing_token };
+    let events = [
+        event(10, EventKind::Invoke { quantity: 1 }),
+        event(21, EventKind::Read { since_ns: 20, stock: 1, sold: 0 }),
+        event(51, written),
+        event(60, EventKind::Ok),
+    ];
+    purchase("winner", lock, &events)
+}
+
+/// Sends its read when it begins, and gets the reply after the winner's end.
+fn loser(lock: &'static str, began_ns: u64, outcome: Outcome) -> Record {
+    let events = [
+        event(began_ns, EventKind::Invoke { quantity: 1 }),
+        event(90, EventKind::Read { since_ns: began_ns + 1, stock: 0, sold: 1 }),
+        event(99, EventKind::Fail { outcome }),
+    ];
+    purchase("loser", lock, &events)
+}
+
+fn later(lock: &'static str) -> Record {
+    loser(lock, 70, Outcome::SoldOut)
+}
+
+fn meanwhile(lock: &'static str) -> Record {
+    loser(lock, 30, Outcome::SoldOut)
+}
+
+fn contended(lock: &'static str) -> Record {
+    Record { contended: Some(true), ..meanwhile(lock) }
+}
+
+fn in_another_process(record: Record) -> Record {
+    Record { server: "b".into(), ..record }
+}
+
+/// The winner has the settings of the loser.
+fn tested(lock: &'static str, loser: Record) -> Tested {
+    let winner = Record { retry: loser.retry, mistake: loser.mistake, ..winner(lock) };
+    judge(&SOLD_OUT, &[winner, loser], 2).tested
+}
+
+#[test]
+fn a_lock_needs_a_contended_purchase() {
+    for lock in ["safe", "etcd", "postgres-row", "queue"] {
+        assert_eq!(tested(lock, later(lock)), Tested::NoOverlap, "{lock}");
+        // It waited for something else, such as a connection.
+        assert_eq!(tested(lock, meanwhile(lock)), Tested::NoOverlap, "{lock}");
+        assert_eq!(tested(lock, contended(lock)), Tested::Yes, "{lock}");
+    }
+    assert_eq!(tested("fenced", loser("fenced", 30, Outcome::Fenced)), Tested::Yes);
+}
+
+#[test]
+fn times_show_a_wait_in_a_backend_for_another_process() {
+    let lock = "postgres-row";
+    assert_eq!(tested(lock, in_another_process(meanwhile(lock))), Tested::Yes);
+    assert_eq!(tested(lock, in_another_process(later(lock))), Tested::NoOverlap);
+    assert_eq!(tested("safe", in_another_process(meanwhile("safe"))), Tested::NoOverlap);
+    let mut killed = in_another_process(meanwhile(lock));
+    killed.events.truncate(1);
+    assert_eq!(tested(lock, killed), Tested::NoOverlap);
+    let remote = Record { clock: "another".into(), ..in_another_process(meanwhile(lock)) };
+    assert_eq!(tested(lock, remote), Tested::Unknown);
+}
+
+#[test]
+fn stored_records_without_the_member_contended_are_judged_by_their_times() {
+    for (loser, expected) in [(meanwhile("safe"), Tested::Yes), (later("safe"), Tested::NoOverlap)]
+    {
+        let stored = [winner("safe"), loser].map(|record| {
+            let mut members = serde_json::to_value(record).unwrap();
+            members.as_object_mut().unwrap().remove("contended").unwrap();
+            serde_json::from_value(members).unwrap()
+        });
+        assert_eq!(judge(&SOLD_OUT, &stored, 2).tested, expected);
+    }
+}
+
+#[test]
+fn a_version_check_needs_a_conflict_and_an_atomic_write_nothing() {
+    let lock = "optimistic";
+    assert_eq!(tested(lock, meanwhile(lock)), Tested::NoOverlap);
+    assert_eq!(tested(lock, loser(lock, 30, Outcome::Conflict)), Tested::Yes);
+    let mut retried = meanwhile(lock);
+    retried.events.insert(1, event(35, EventKind::Read { since_ns: 34, stock: 1, sold: 0 }));
+    assert_eq!(tested(lock, retried), Tested::Yes);
+    assert_eq!(tested("atomic", later("atomic")), Tested::Yes);
+}
+
+#[test]
+fn unprotected_purchases_need_a_lost_update() {
+    assert_eq!(tested("none", meanwhile("none")), Tested::RaceMissed);
+    assert_eq!(tested("mutex", in_another_process(contended("mutex"))), Tested::RaceMissed);
+    assert_eq!(tested("mutex", contended("mutex")), Tested::OneProcess);
+    assert_eq!(tested("mutex", later("mutex")), Tested::NoOverlap);
+    assert_eq!(judge(&Tally { sold: 2, ..SOLD_OUT }, &[], 0).tested, Tested::Yes);
+}
+
+#[test]
+fn fifo_needs_a_second_process_unless_it_has_no_effect() {
+    let queued = |lock| Record { retry: Some(RetryPolicy::Fifo), ..contended(lock) };
+    assert_eq!(tested("safe", queued("safe")), Tested::TookTurns);
+    assert_eq!(tested("safe", in_another_process(queued("safe"))), Tested::Yes);
+    assert_eq!(tested("postgres-row", queued("postgres-row")), Tested::Yes);
+}
+
+#[test]
+fn a_mistake_needs_an_overlap_that_another_defence_stopped() {
+    let rejected = || loser("fenced", 30, Outcome::Fenced);
+    for (lock, mistake, loser, expected) in [
+        ("safe", Mistake::FailOpen, contended("safe"), Tested::MistakeNotExposed),
+        ("fenced", Mistake::EarlyRelease, rejected(), Tested::Yes),
+        ("fenced", Mistake::FailOpen, rejected(), Tested::MistakeNotExposed),
+        ("layered", Mistake::WrongKey, meanwhile("layered"), Tested::Yes),
+        ("layered", Mistake::WrongKey, later("layered"), Tested::MistakeNotExposed),
+    ] {
+        let loser = Record { mistake: Some(mistake), ..loser };
+        assert_eq!(tested(lock, loser), expected, "{lock}, {mistake:?}");
+    }
+}
+
+#[test]
+fn an_incomplete_history_can_show_a_collision_but_not_its_absence() {
+    assert_eq!(judge(&SOLD_OUT, &[], 0).tested, Tested::Unknown);
+    assert_eq!(judge(&SOLD_OUT, &[later("safe")], 1).tested, Tested::Unknown);
+    assert_eq!(judge(&SOLD_OUT, &[winner("safe"), later("safe")], 9).tested, Tested::Unknown);
+    assert_eq!(judge(&SOLD_OUT, &[contended("safe")], 9).tested, Tested::Yes);
+}
+
+#[test]
+fn a_collision_under_another_strategy_does_not_count() {
+    let history = [Record { contended: Some(true), ..winner("etcd") }, later("safe")];
+    assert_eq!(judge(&SOLD_OUT, &history, 2).tested, Tested::NoOverlap);
+}
