@@ -10,7 +10,7 @@ use tokio::time::Duration;
 use self::{killed_holder::kill, ttl_edge::run_ttl_edge};
 use super::{
     RunContext, ScenarioError,
-    harness::{final_state::describe_outcome, untested::Tested},
+    harness::{final_state::describe_outcome, untested::TestedLocks},
 };
 use locklab_cli::{CrashArgs, each_once};
 use locklab_lab_report::{LabReport, RunEntry};
@@ -57,14 +57,9 @@ pub async fn run(context: &RunContext, args: &CrashArgs) -> Result<LabReport, Sc
     let CrashArgs { ttl, work, ttl_edge, .. } = *args;
     let locks = each_once(&args.lock);
     let settings = ("crash", RECORDS, Some(args.run.seed));
-    let tested = Tested::default();
+    let tested = TestedLocks::default();
     let mut results = context
         .run_per_strategy(settings, &locks, async |harness, lock, progress| {
-            let is_local = matches!(
-                lock.definition().expected,
-                Expected::Oversells | Expected::ExactOnOneServer
-            );
-            tested.note(lock, ttl_edge || !is_local);
             let name = lock.name();
             let what = if ttl_edge { "Slowing down" } else { "Killing" };
             progress.set_message(format!("{what} a buyer that uses `{name}`"));
@@ -89,11 +84,11 @@ pub async fn run(context: &RunContext, args: &CrashArgs) -> Result<LabReport, Sc
                 return (part, runs);
             }
             if ttl_edge {
-                runs = run_ttl_edge(harness, args, lock, &mut part).await;
+                runs = run_ttl_edge(harness, args, lock, &mut part, &tested).await;
             } else {
                 let mut blocked = Vec::new();
                 for run in 1..=args.run.runs {
-                    let killed = kill(harness, ttl, lock, run, &mut part);
+                    let killed = kill(harness, ttl, lock, run, &mut part, &tested);
                     let Some(killed) = harness.until_stopped(killed).await else { break };
                     blocked.extend(part.known(killed).flatten());
                 }
@@ -108,7 +103,8 @@ pub async fn run(context: &RunContext, args: &CrashArgs) -> Result<LabReport, Sc
             (part, runs)
         })
         .await?;
-    tested.disclose(&mut results.report, "the killed buyer never writes");
+    let reason = if ttl_edge { "the buyers never met" } else { "the killed buyer never writes" };
+    tested.disclose(&mut results.report, reason);
     Ok(results)
 }
 

@@ -6,7 +6,7 @@ mod missing_ttl;
 
 use tokio::time::Duration;
 
-use super::{Harness, RunContext, ScenarioError, harness::untested::Tested};
+use super::{Harness, RunContext, ScenarioError, harness::untested::TestedLocks};
 use locklab_cli::{Pitfall, PitfallsArgs, each_once};
 use locklab_lab_report::{LabReport, Run, RunEntry};
 use locklab_locks::lock::holders::Holder;
@@ -34,13 +34,13 @@ struct Trial<'a> {
     ttl: Duration,
     product: &'a Product,
     number: u32,
-    tested: &'a Tested,
+    tested: &'a TestedLocks,
 }
 
 pub async fn run(context: &RunContext, args: &PitfallsArgs) -> Result<LabReport, ScenarioError> {
     let seed = Some(args.run.seed);
     let mut all = LabReport::from(Report { seed, ..Report::new(NAME) });
-    let tested = Tested::default();
+    let tested = TestedLocks::default();
     for pitfall in each_once(&args.parts) {
         let locks = each_once(&args.lock);
         let settings = (NAME, RECORDS, seed);
@@ -63,7 +63,7 @@ async fn run_part(
     args: &PitfallsArgs,
     pitfall: Pitfall,
     lock: StrategyId,
-    tested: &Tested,
+    tested: &TestedLocks,
 ) -> (Part, Vec<Run>) {
     let ttl = args.ttl;
     let (fault, units) = match pitfall {
@@ -85,8 +85,6 @@ async fn run_part(
         let product = harness.until_stopped(product).await;
         let Some(product) = product.and_then(|it| part.known(it)) else { break };
         let trial = Trial { harness, lock, ttl, product: &product, number, tested };
-        // Its checks fail unless a buyer is blocked.
-        tested.note(lock, pitfall == Pitfall::LateRelease);
         let run = harness.until_stopped(async {
             match pitfall {
                 Pitfall::MissingTtl => missing_ttl::run(trial, &mut part).await.map(|()| None),

@@ -16,6 +16,7 @@ use crate::{
         holder_process::{self, Holder},
         race::buyer_plan::Plan,
         schedule::Schedule,
+        untested::TestedLocks,
     },
 };
 use locklab_lab_report::RunEntry;
@@ -42,6 +43,7 @@ pub async fn kill(
     lock: StrategyId,
     run: u32,
     part: &mut Part,
+    tested: &TestedLocks,
 ) -> Result<Option<f64>, ScenarioError> {
     let product = harness.create_product("crash", lock, UNITS).await?;
     let plan = |buyer, wait| {
@@ -64,6 +66,7 @@ pub async fn kill(
     let began_ns = victim.began_ns;
     victim.end().await?;
     let final_state = FinalState::of(&harness.lab, &product, lock).await?;
+    tested.note(lock, final_state.verdict.tested);
     let acquired_ns = next.began_ns + (next.wait_ms * 1e6) as u64;
     let killed = Killed {
         lock,

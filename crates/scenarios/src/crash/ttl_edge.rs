@@ -12,6 +12,7 @@ use crate::{
         expected_result::{Guarantee, judge, run_until_conclusive},
         holder_process,
         race::{self, Race, buyer_plan::Plan},
+        untested::TestedLocks,
     },
 };
 use locklab_cli::CrashArgs;
@@ -51,6 +52,7 @@ pub async fn run_ttl_edge(
     args: &CrashArgs,
     lock: StrategyId,
     part: &mut Part,
+    tested: &TestedLocks,
 ) -> Vec<Run> {
     let CrashArgs { ttl, work, .. } = *args;
     let retry = holder_process::fixed_retry(ARRIVAL_DELAY, ttl + work + SLACK);
@@ -75,6 +77,7 @@ pub async fn run_ttl_edge(
         });
         let Some(result) = harness.until_stopped(result).await else { break };
         let Some((races, entries, _, final_state)) = part.known(result) else { continue };
+        tested.note(lock, final_state.verdict.tested);
         if runs.is_empty() {
             let buyers = names(&entries);
             let name = |id: &str| buyers.get(id).copied().map(str::to_owned);

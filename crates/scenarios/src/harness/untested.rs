@@ -4,16 +4,16 @@
 use std::{cell::RefCell, collections::BTreeSet};
 
 use locklab_report::{CheckResult, Report};
-use locklab_shop::strategy::StrategyId;
+use locklab_shop::{audit::Tested, strategy::StrategyId};
 
 /// Tracks by name which strategies a scenario has put to the test.
 #[derive(Default)]
-pub struct Tested(RefCell<BTreeSet<&'static str>>);
+pub struct TestedLocks(RefCell<BTreeSet<&'static str>>);
 
-impl Tested {
-    /// Notes a run. One that tested the lock is enough.
-    pub fn note(&self, lock: StrategyId, is_tested: bool) {
-        self.0.borrow_mut().extend(is_tested.then_some(lock.name()));
+impl TestedLocks {
+    /// Notes what the audit says of a run. One that tested the lock is enough.
+    pub fn note(&self, lock: StrategyId, tested: Tested) {
+        self.0.borrow_mut().extend((tested == Tested::Yes).then_some(lock.name()));
     }
 
     /// Adds to the verdict which strategies passed without a test. A check that is not met says so
@@ -47,18 +47,18 @@ mod tests {
 
     #[test]
     fn only_an_untested_pass_is_disclosed() {
-        for (is_tested, outcome, is_disclosed) in [
-            (true, LockOutcome::NoOversell, false),
-            (false, LockOutcome::NoOversell, true),
-            (false, LockOutcome::Oversold, false),
+        for (audited, outcome, is_disclosed) in [
+            (Tested::Yes, LockOutcome::NoOversell, false),
+            (Tested::NoOverlap, LockOutcome::NoOversell, true),
+            (Tested::NoOverlap, LockOutcome::Oversold, false),
         ] {
             let mut part = Part::new("test", "safe");
             part.record_outcome("safe", Some(outcome));
             let mut report = Report { parts: vec![part], ..Report::new("crash") };
-            let tested = Tested::default();
-            tested.note("safe".parse().unwrap(), is_tested);
+            let tested = TestedLocks::default();
+            tested.note("safe".parse().unwrap(), audited);
             tested.disclose(&mut report, "its holder was killed");
-            assert_eq!(report.answer.is_some(), is_disclosed, "{is_tested} {outcome:?}");
+            assert_eq!(report.answer.is_some(), is_disclosed, "{audited:?} {outcome:?}");
         }
     }
 }

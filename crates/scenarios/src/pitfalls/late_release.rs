@@ -43,9 +43,10 @@ struct Observed {
 }
 
 pub(super) async fn run(trial: Trial<'_>, part: &mut Part) -> Result<Run, ScenarioError> {
-    let Trial { harness, lock, product, number, .. } = trial;
+    let Trial { harness, lock, product, number, tested, .. } = trial;
     let observed = interleave(trial).await?;
     let final_state = FinalState::of(&harness.lab, product, lock).await?;
+    tested.note(lock, final_state.verdict.tested);
     observed.judge(part, trial, &final_state);
     if number == 1 {
         part.pictures.extend(observed.picture(&final_state));

@@ -52,9 +52,9 @@ pub(super) async fn run(trial: Trial<'_>, part: &mut Part) -> Result<(), Scenari
         if expires_ns.is_none() && trial.expects_bug() { ttl * TTLS_AWAITED } else { ttl + SLACK };
     let next = Order { patience: holder_process::fixed_retry(RETRY_DELAY, wait), ..order() };
     let next = holder_process::buy(harness, Plan::new(1, next)).await?;
-    tested.note(lock, next.retries > 0);
     let is_stuck = trial.holder().await?.is_some_and(|holder| holder.ends == Expiry::Never);
     let final_state = FinalState::of(&harness.lab, product, lock).await?;
+    tested.note(lock, final_state.verdict.tested);
 
     let observed = format!(
         "after the kill, Redis reported that {key}. The {NEXT} retried for {:.0} ms, and {}. {}",
