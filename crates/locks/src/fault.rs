@@ -25,6 +25,7 @@ use crate::{
     error::BackendError,
     metrics::{GaugeGuard, Kind as MetricKind, Registry},
     step::Step,
+    wait::stopwatch::Wait,
 };
 
 /// The longest pause that a fault may make.
@@ -256,7 +257,7 @@ impl Faults {
         self.count(Kind::Pause);
         let _active = inner.metrics.paused();
         let since = time::Instant::now();
-        time::timeout(length, resume.changed()).await.ok();
+        Wait::Fault.label(time::timeout(length, resume.changed())).await.ok();
         inner.paused.fetch_add(since.elapsed().as_micros() as u64, Ordering::Relaxed);
     }
 

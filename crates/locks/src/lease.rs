@@ -28,6 +28,7 @@ use crate::{
     lock::{Claim, Grant, Lock, ReleaseOutcome, Votes},
     step::Step,
     token::OwnerToken,
+    wait::stopwatch::Wait,
 };
 
 /// A held lock, valid until it is released or expires.
@@ -154,7 +155,8 @@ impl Lease {
     /// # Cancellation
     /// Dropping the future leaves the lease as it is.
     pub async fn confirm(&self) -> bool {
-        self.degraded_reason.is_some() || self.shared.lock.confirm(&self.claim).await
+        self.degraded_reason.is_some()
+            || Wait::Backend.label(self.shared.lock.confirm(&self.claim)).await
     }
 
     /// When the lease expires unless it is renewed, as far as this process knows. System suspend
@@ -280,9 +282,10 @@ impl Lease {
             return ReleaseOutcome::Unknown;
         }
         if let Some(watchdog) = self.watchdog.take() {
-            watchdog.stop().await;
+            // It lets a renewal finish that is in flight.
+            Wait::Backend.label(watchdog.stop()).await;
         }
-        let release = self.shared.lock.release(&self.claim).await;
+        let release = Wait::Backend.label(self.shared.lock.release(&self.claim)).await;
         match self.claim.faults.reply(Step::Release, release) {
             Ok(release) => {
                 self.ended = true;

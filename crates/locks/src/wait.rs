@@ -9,6 +9,8 @@ mod on_release;
 pub mod pacing;
 #[doc(hidden)]
 pub mod precise_timer;
+#[doc(hidden)]
+pub mod stopwatch;
 
 use std::pin::pin;
 
@@ -21,6 +23,7 @@ use tokio::time::{self, Duration, Instant};
 use tokio_util::sync::CancellationToken;
 
 pub use self::on_release::on_release;
+use self::stopwatch::Wait;
 use crate::{
     clients::subscription::Subscription, duration::TIME_MAX, error::BackendError, name::Name,
     random::RandomSource,
@@ -133,7 +136,7 @@ impl RetryOptions {
     async fn back_off(&self, delay: Duration, deadline: Instant) -> Option<()> {
         // Pinned, so that the future of an acquire has room for it only once.
         let backoff = pin!(async {
-            time::sleep(delay).await;
+            Wait::Retry.label(time::sleep(delay)).await;
             pacing::admit_retry(deadline).await;
         });
         self.gone.run_until_cancelled(backoff).await

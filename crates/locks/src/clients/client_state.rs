@@ -55,6 +55,9 @@ pub(super) struct ClientState {
     /// Whether the next probe must check permissions: at startup, and after a denial.
     #[cfg(any(feature = "etcd", feature = "redis", feature = "zookeeper"))]
     pub(super) needs_full_check: std::sync::atomic::AtomicBool,
+    /// How long the latest probe waited for its ping.
+    #[cfg(feature = "sql")]
+    pub(super) round_trip: parking_lot::Mutex<Duration>,
     /// The last out-of-space error and its time. A probe cannot detect this, because reads still
     /// work.
     #[cfg(feature = "sql")]
@@ -75,6 +78,8 @@ impl ClientState {
             consecutive_denials: AtomicU32::default(),
             #[cfg(any(feature = "etcd", feature = "redis", feature = "zookeeper"))]
             needs_full_check: true.into(),
+            #[cfg(feature = "sql")]
+            round_trip: parking_lot::Mutex::default(),
             #[cfg(feature = "sql")]
             full: parking_lot::Mutex::default(),
         })

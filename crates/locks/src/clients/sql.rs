@@ -59,6 +59,7 @@ use crate::{
     },
     duration,
     error::{BackendError, Cause},
+    wait::stopwatch::Wait,
 };
 
 /// The kind of a database.
@@ -271,6 +272,13 @@ impl SqlClient {
         self.timeout
     }
 
+    /// How long the latest health probe waited for its ping. Internal to Locklab.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn round_trip(&self) -> Duration {
+        *self.client_state.round_trip.lock()
+    }
+
     /// The health of the database.
     #[must_use]
     pub fn health(&self) -> &Health {
@@ -329,7 +337,7 @@ impl SqlClient {
         let mut may_lack_files = false;
         let checked_out = tokio::select! {
             biased;
-            checked_out = check_out => {
+            checked_out = Wait::Pool.label(check_out) => {
                 may_lack_files = match &checked_out {
                     Ok(Err(sqlx::Error::Io(error))) => {
                         file_limit::record(error);

@@ -21,7 +21,7 @@ use crate::{
     random::RandomSource,
     step::Step,
     token::{OwnerToken, Tag},
-    wait::{self, RetryOptions, RetryOutcome, RetryPolicy},
+    wait::{self, RetryOptions, RetryOutcome, RetryPolicy, stopwatch::Wait},
 };
 
 /// The lower-level API: acquires one kind of lock, and issues its leases. Holds the lock, the
@@ -257,7 +257,9 @@ impl LockManager {
             pending.discard(false);
             return Err(crash);
         }
-        let attempt = lock.attempt_observed(&pending.claim, group, limit, on_connected).await;
+        // Labelled here, because a custom lock has a client of its own.
+        let attempt = lock.attempt_observed(&pending.claim, group, limit, on_connected);
+        let attempt = Wait::Backend.label(attempt).await;
         match options.faults.reply(Step::Acquire, attempt) {
             Ok(Attempt::Granted(grant)) => {
                 (pending.grant, pending.granted) = (grant, true);
@@ -266,7 +268,7 @@ impl LockManager {
                     // late. node-redlock hands out such a lock. The claim is undone and not
                     // released: the lock may belong to the next holder by now, which `naive` could
                     // not detect.
-                    let undo_result = lock.undo(&pending.claim).await;
+                    let undo_result = Wait::Backend.label(lock.undo(&pending.claim)).await;
                     pending.discard(undo_result.is_err());
                     return Ok(Acquired::Late);
                 }

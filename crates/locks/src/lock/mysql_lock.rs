@@ -63,6 +63,7 @@ use crate::{
     error::BackendError,
     name::Name,
     token::Tag,
+    wait::stopwatch::Wait,
 };
 
 /// The most characters of a lock's name.
@@ -157,7 +158,7 @@ async fn wait_for(
         if reply != Some(0) || remaining.is_zero() {
             return Ok(reply);
         }
-        time::sleep(remaining.min(POLL_INTERVAL)).await;
+        Wait::Lock.label(time::sleep(remaining.min(POLL_INTERVAL))).await;
         seconds = 0;
     }
 }

@@ -4,7 +4,7 @@ use std::{mem, pin::pin};
 
 use tokio::time::{self, Duration, Instant};
 
-use super::{RetryOptions, RetryOutcome, Waitable, pacing};
+use super::{RetryOptions, RetryOutcome, Waitable, pacing, stopwatch::Wait};
 use crate::{clients::subscription::Subscription, name::Name};
 
 /// The minimum interval between checks of the holder's remaining TTL.
@@ -44,7 +44,7 @@ pub async fn on_release<T, E, F: Future<Output = Result<Option<T>, E>>>(
         if is_finished(&outcome) {
             return outcome;
         }
-        let subscribe = time::timeout_at(deadline, lock.subscribe(name));
+        let subscribe = time::timeout_at(deadline, Wait::Backend.label(lock.subscribe(name)));
         match retry_options.gone.run_until_cancelled(subscribe).await {
             None => return outcome,
             Some(Ok(Ok(Some(subscription)))) => break subscription,
@@ -106,7 +106,8 @@ pub async fn on_release<T, E, F: Future<Output = Result<Option<T>, E>>>(
             () = retry_options.gone.cancelled() => return outcome,
             () = release => false,
             () = is_free => true,
-            () = time::sleep_until(deadline) => false,
+            // Polled last, so that its label covers the whole wait.
+            () = Wait::Lock.label(time::sleep_until(deadline)) => false,
         };
         wakeup.is_unused = true;
     }

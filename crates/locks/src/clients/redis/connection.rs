@@ -21,6 +21,7 @@ use super::{
 use crate::{
     clients::{backend_timeout::backend_timeout, file_limit, metrics::Op, status::ServerStatus},
     error::BackendError,
+    wait::stopwatch::Wait,
 };
 
 impl RedisClient {
@@ -106,7 +107,7 @@ impl RedisClient {
             // The server may recover, but not soon enough to wait for it.
             return Err(self.client_state.unavailable(&*self.client_state.reason()));
         }
-        let connected = self.manager.shared.until(Option::is_some);
+        let connected = Wait::Backend.label(self.manager.shared.until(Option::is_some));
         let link = Box::pin(backend_timeout(self.manager.connector.timeout, connected))
             .await
             .ok()
@@ -136,7 +137,8 @@ impl RedisClient {
         Box::pin(async move {
             let started = Instant::now();
             self.shared().await?;
-            let checked_out = backend_timeout(self.manager.connector.timeout, pool.check_out());
+            let checked_out = Wait::Pool.label(pool.check_out());
+            let checked_out = backend_timeout(self.manager.connector.timeout, checked_out);
             let checked_out = checked_out.await.unwrap_or(Err(RunError::TimedOut));
             self.client_state.metrics.pool_wait.record(started.elapsed());
             match checked_out {

@@ -8,7 +8,7 @@ use redis::{
 };
 use tokio::time::{Duration, error::Elapsed};
 
-use crate::clients::backend_timeout::backend_timeout;
+use crate::{clients::backend_timeout::backend_timeout, wait::stopwatch::Wait};
 
 #[derive(Clone)]
 pub(super) struct TimedConnection {
@@ -21,6 +21,7 @@ impl TimedConnection {
     pub(super) async fn send_packed_command(&mut self, command: &Cmd) -> RedisResult<Value> {
         // Pinned, so that it is not copied into the timeout.
         let reply = pin!(self.inner.send_packed_command(command));
+        let reply = Wait::Backend.label(reply);
         backend_timeout(self.response_timeout, reply).await.unwrap_or_else(timed_out)
     }
 
@@ -31,6 +32,7 @@ impl TimedConnection {
         count: usize,
     ) -> RedisResult<Vec<Value>> {
         let replies = pin!(self.inner.send_packed_commands(pipeline, skipped, count));
+        let replies = Wait::Backend.label(replies);
         backend_timeout(self.response_timeout, replies).await.unwrap_or_else(timed_out)
     }
 }

@@ -23,7 +23,7 @@ use super::{
     probe::Connection,
     session_settings,
 };
-use crate::{clients::metrics::Op, error::BackendError};
+use crate::{clients::metrics::Op, error::BackendError, wait::stopwatch::Wait};
 
 /// A transaction that has waited for less than this need not tell the server.
 const LOCK_WAIT_TOLERANCE: Duration = Duration::from_millis(10);
@@ -453,6 +453,8 @@ impl Session {
             link.replied = Instant::now();
             reply
         };
+        let may_block = matches!(op, Op::LockRow | Op::Enqueue) && !wait.is_zero();
+        let reply = if may_block { Wait::LockingStatement } else { Wait::Backend }.label(reply);
         let result = client_state.observe(op, wait + client.timeout, reply, classify).await;
         self.in_doubt = result.as_ref().is_err_and(BackendError::is_outage);
         if self.in_doubt {

@@ -66,8 +66,10 @@ impl Supervisor {
         let on_timeout = |_| ServerStatus::Away("request timed out".into());
         let mut existing = self.connection.take();
         if let Some(connection) = &mut existing {
+            let started = Instant::now();
             let pong =
                 backend_timeout(self.timeout, connection.ping()).await.map_err(on_timeout)?;
+            *self.client_state.round_trip.lock() = started.elapsed();
             // That this session has ended says nothing of others: it may have been idle for too
             // long.
             existing = existing.filter(|_| pong.is_ok());

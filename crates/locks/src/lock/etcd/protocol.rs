@@ -28,7 +28,7 @@ use crate::{
     },
     name::Name,
     token::Tag,
-    wait::Waitable,
+    wait::{Waitable, stopwatch::Wait},
 };
 
 const KEEP_ALIVES_PER_LEASE: u32 = 3;
@@ -201,7 +201,7 @@ impl EtcdLock {
                 }
             };
             let key = predecessor.key_str().unwrap_or_default();
-            let deleted = self.etcd.until_deleted(key, revision);
+            let deleted = Wait::Lock.label(self.etcd.until_deleted(key, revision));
             let mut deleted = pin!(time::timeout(RECHECK_INTERVAL, deleted));
             loop {
                 tokio::select! {
@@ -210,7 +210,7 @@ impl EtcdLock {
                 }
                 let sent_at = Instant::now();
                 next = sent_at + interval;
-                match self.keep_alive(claim).await {
+                match Wait::Lock.label(self.keep_alive(claim)).await {
                     Ok(true) => expires_at = sent_at + lease_ttl,
                     Ok(false) => return Ok(false),
                     Err(error) => ignore_until_expiry(error, expires_at)?,

@@ -29,7 +29,7 @@ use crate::{
     },
     name::Name,
     token::OwnerToken,
-    wait::Waitable,
+    wait::{Waitable, stopwatch::Wait},
 };
 
 /// The delay before a failed check is retried.
@@ -340,7 +340,7 @@ impl ZooKeeperLock {
             let Some(index) = names.iter().position(|other| other == name) else { return false };
             let Some(predecessor) = names[..index].last() else { return true };
             let path = format!("{}/{predecessor}", parent(&claim.name));
-            self.zookeeper.until_deleted(session, &path).await;
+            Wait::Lock.label(self.zookeeper.until_deleted(session, &path)).await;
         }
         // The claim's node expired with the session. A retry needs the next session.
         self.zookeeper.another_session().await;

@@ -25,6 +25,7 @@ use crate::{
         },
     },
     error::BackendError,
+    wait::stopwatch::Wait,
 };
 
 /// How many redirects are followed without a delay.
@@ -153,7 +154,7 @@ impl Route<'_> {
                 Redirect::TryAgain => is_moving = true,
             }
             if is_moving {
-                time::sleep(REDIRECT_DELAY).await;
+                Wait::Backend.label(time::sleep(REDIRECT_DELAY)).await;
             }
         }
     }
