@@ -1,7 +1,7 @@
 //! Admission control for callers that occupy a pooled connection while they wait for a lock.
 //!
-//! One caller per name is always admitted. Further callers share less than half of the pool, across
-//! all names, and the rest wait in arrival order without a connection. So the waiters of a hot name
+//! One caller per name is always admitted. Further callers share a part of the pool, across all
+//! names, and the rest wait in arrival order without a connection. So the waiters of a hot name
 //! cannot starve other names.
 
 use std::sync::Arc;
@@ -13,7 +13,10 @@ use tokio::{
 };
 use tokio_util::sync::CancellationToken;
 
-use super::fifo::{FifoPermit, FifoQueues};
+use super::{
+    fifo::{FifoPermit, FifoQueues},
+    stopwatch::Wait,
+};
 use crate::name::Name;
 
 /// How long a caller with several names stays out of the queues after it found one of them taken.
@@ -35,10 +38,16 @@ pub struct Permit {
 }
 
 impl Admission {
-    /// Admission to a pool of this size.
+    /// Admission to a pool of this size, of which the waiters of one name get half.
     #[must_use]
     pub fn new(pool_size: u32) -> Self {
-        let further = Semaphore::new(pool_size.saturating_sub(1) as usize / 2);
+        Self::with_further(pool_size.saturating_sub(1) / 2)
+    }
+
+    /// Admission for this many callers besides the first of each name.
+    #[must_use]
+    pub fn with_further(further: u32) -> Self {
+        let further = Semaphore::new(further as usize);
         Self { first: FifoQueues::new(|(), ()| true), further: Arc::new(further) }
     }
 
@@ -53,13 +62,16 @@ impl Admission {
         until: Instant,
         cancel_token: &CancellationToken,
     ) -> Option<Permit> {
-        tokio::select! {
-            biased;
-            first = self.admit_first(names, until, cancel_token) => first,
-            Ok(further) = Arc::clone(&self.further).acquire_owned() => {
-                Some(Permit { _first: Vec::new(), _further: Some(further) })
+        let admitted = async {
+            tokio::select! {
+                biased;
+                first = self.admit_first(names, until, cancel_token) => first,
+                Ok(further) = Arc::clone(&self.further).acquire_owned() => {
+                    Some(Permit { _first: Vec::new(), _further: Some(further) })
+                }
             }
-        }
+        };
+        Wait::Lock.label(admitted).await
     }
 
     /// Counts a caller that does not wait as the first of its names, if there is none yet.

@@ -59,6 +59,9 @@ pub struct SqlStock {
     generations: GenerationReader,
     /// Keeps purchases that no lock has serialized from taking the whole pool for one row.
     pub(crate) admission: Admission,
+    /// The same for atomic updates. Each returns its connection after one statement, so a product
+    /// may use all but one: with fewer, a distant database would sell less to more clients.
+    take_admission: Admission,
 }
 
 impl SqlStock {
@@ -67,6 +70,7 @@ impl SqlStock {
     pub fn new(client: Arc<SqlClient>, records_max: u32) -> Self {
         Self {
             admission: Admission::new(client.pool_size()),
+            take_admission: Admission::with_further(client.pool_size().saturating_sub(2)),
             client,
             records_max,
             cleanup: Arc::default(),
@@ -83,12 +87,12 @@ impl SqlStock {
     /// Under overload, waits for these rows' share of the pool. Otherwise the takes of one hot row
     /// would fill the pool and its queue, and purchases of other products would time out.
     async fn admit_take(&self, items: &[Item]) -> Result<Option<Permit>, BackendError> {
-        if !pacing::is_active() {
+        if !self.client.has_waiter_limit() || !pacing::is_active() {
             return Ok(None);
         }
         let products = items.iter().map(|item| item.product.clone()).collect();
         let until = Instant::now() + self.client.timeout();
-        let permit = self.admission.admit(products, until, &CancellationToken::new()).await;
+        let permit = self.take_admission.admit(products, until, &CancellationToken::new()).await;
         let reason = "earlier purchases of this product were still in progress";
         permit.map(Some).ok_or_else(|| BackendError::no_capacity(self.client.name(), reason))
     }
