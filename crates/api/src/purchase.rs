@@ -14,7 +14,7 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use opentelemetry_http::HeaderExtractor;
-use tokio::task::JoinHandle;
+use tokio::{task::JoinHandle, time::Instant};
 use tokio_util::sync::DropGuard;
 use tracing::Instrument;
 use utoipa::{
@@ -131,14 +131,14 @@ pub async fn purchase(
     request: Request<Body>,
 ) -> Result<Response, Problem> {
     let in_flight = spawn_purchase(&app, request).await?;
-    in_flight.purchase.await.unwrap_or_else(|error| {
+    in_flight.purchase.await.map_err(|error| {
         if error.is_cancelled() {
-            return Err(Problem::draining("the server shut down during the purchase"));
+            return Problem::draining("the server shut down during the purchase");
         }
         let lock = in_flight.strategy.name();
         tracing::error!(%error, lock, product = %in_flight.product, "purchase task panicked");
         app.shop.metrics().of(in_flight.strategy).purchases[Outcome::Error].increment(1);
-        Err(Problem::internal("the purchase failed; see the server log"))
+        Problem::internal("the purchase failed; see the server log")
     })
 }
 
@@ -166,7 +166,7 @@ pub async fn purchase_by_url(
 struct InFlightPurchase {
     strategy: StrategyId,
     product: Product,
-    purchase: JoinHandle<Result<Response, Problem>>,
+    purchase: JoinHandle<Response>,
     /// Ends the purchase's wait for a lock.
     _cancel_guard: DropGuard,
     /// Lets the limiter abort the purchase if a connected client needs its permit.
@@ -179,11 +179,13 @@ async fn spawn_purchase(
     app: &Arc<ApiState>,
     request: Request<Body>,
 ) -> Result<InFlightPurchase, Problem> {
+    let arrived = Instant::now();
     // Before any other work, so that a flood of invalid requests is paced too.
     let ticket = app.pacer.admit().await;
     let (parts, body) = request.into_parts();
     let mut fields = Fields::read(&parts, body, PurchaseParameters::ALL).await?;
-    let request = PurchaseRequest::read(app, &parts.headers, &mut fields)?;
+    let mut request = PurchaseRequest::read(app, &parts.headers, &mut fields)?;
+    request.order.arrived = Some(arrived);
     let permit = admit(app, parts.extensions.get())?;
 
     let order = &request.order;
@@ -255,6 +257,7 @@ impl PurchaseRequest {
             patience: retry_options(fields)?,
             faults: Faults::default(),
             mistake: None,
+            arrived: None,
         };
         (order.faults, order.mistake) = faults(fields, app, headers, strategy)?;
         let strict = fields.take_or_default(&STRICT)?;
@@ -268,7 +271,7 @@ impl PurchaseRequest {
         mut self,
         app: Arc<ApiState>,
         permit: InFlightPermit,
-    ) -> impl Future<Output = Result<Response, Problem>> {
+    ) -> impl Future<Output = Response> {
         let gauge_guard = GaugeGuard::one(app.http.in_flight.clone());
         let span_guard = span::Unanswered;
         async move {
@@ -280,12 +283,17 @@ impl PurchaseRequest {
             app.log.record(order, &receipt);
             span::end(&receipt);
             drop((gauge_guard, permit));
+            let timing = server_timing(&receipt.time);
             let reply = self.reply(&app, receipt);
             match &reply {
                 Ok(response) => span_guard.answer(response.status().as_u16(), ""),
                 Err(problem) => span_guard.answer(problem.status().as_u16(), &problem.detail),
             }
-            reply
+            let mut response = reply.into_response();
+            if let Some(timing) = timing {
+                response.headers_mut().insert(SERVER_TIMING, timing);
+            }
+            response
         }
     }
 
@@ -299,16 +307,12 @@ impl PurchaseRequest {
             return Err(if app.shop.has(strategy) { problem } else { problem.permanent() });
         }
         let is_replayed = receipt.repeated;
-        let timing = server_timing(&receipt);
         let mut reply = PurchaseReply::new(&self.order, self.is_cart, receipt);
         reply.understood = self.assumed_units;
         let mut response = (status, Json(reply)).into_response();
         if is_replayed {
             let replayed = HeaderValue::from_static("true");
             response.headers_mut().insert("idempotency-replayed", replayed);
-        }
-        if let Some(timing) = timing {
-            response.headers_mut().insert(SERVER_TIMING, timing);
         }
         Ok(response)
     }

@@ -1,17 +1,22 @@
 //! Parses the Prometheus text of `/metrics`. The pages thus show the same data as the dashboards,
 //! and need no counters of their own.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    str::FromStr,
+};
 
-use enum_map::EnumMap;
+use enum_map::{EnumArray, EnumMap};
 use strum::VariantArray;
 
 use locklab_locks::{clients::metrics as clients, fault, metrics::Definition, wait::RetryPolicy};
 use locklab_shop::{
+    bottleneck::Totals,
     metrics::definitions as def,
     mistake::Mistake,
     outcome::Outcome,
     strategy::{StrategyId, StrategyMap},
+    time::{Blocker, Obstacle, Part},
 };
 
 /// Puts the value of a series where it belongs.
@@ -21,6 +26,7 @@ const SERVER_METRICS: &[(&Definition, Read<Scrape>)] = &[
     (&def::RESETS, |it, _, value| it.resets = value),
     (&def::LEASES_ENDED_BY_FORCE, |it, _, value| it.ended_by_force = value),
     (&def::SCHEDULER_WAIT, |it, labels, value| it.load.scheduler_wait.read(labels, value)),
+    (&def::EVENT_LOOP_LAG, |it, labels, value| it.load.lag.read(labels, value)),
     (&def::HTTP_REQUEST_DURATION, |it, labels, value| {
         if labels.get("http_route") == "/purchase" {
             it.load.request_latency.read(labels, value);
@@ -56,6 +62,13 @@ const STRATEGY_METRICS: &[(&Definition, Read<Counts>)] = &[
             it.purchases[*outcome] = value;
         }
     }),
+    (&def::PURCHASE_TIME, |it, labels, value| add_to(&mut it.time, labels.get("part"), value)),
+    (&def::PURCHASE_BLOCKED, |it, labels, value| {
+        add_to(&mut it.blocked, labels.get("blocker"), value);
+    }),
+    (&def::PURCHASES_GIVEN_UP, |it, labels, value| {
+        add_to(&mut it.gave_up, labels.get("obstacle"), value);
+    }),
     (&def::LOCK_ATTEMPTS, |it, _, value| it.attempts += value),
     (&def::LOCK_PURCHASES, |it, labels, value| match labels.get("contended") {
         "true" => it.contended += value,
@@ -72,11 +85,7 @@ const STRATEGY_METRICS: &[(&Definition, Read<Counts>)] = &[
     }),
     (&def::LOCK_WAIT, |it, labels, value| it.wait.read(labels, value)),
     (&def::LOCK_HOLD, |it, labels, value| it.hold.read(labels, value)),
-    (&def::LOCK_HANDOFF, |it, labels, value| it.handoff.read(labels, value)),
     (&def::LOCK_ACQUISITION_RETRIES, |it, labels, value| {
-        if labels.get("le").is_empty() && !matches!(labels.get("retry"), "notify" | "fifo") {
-            it.polls += value;
-        }
         if let ("+Inf", Ok(policy)) = (labels.get("le"), labels.get("retry").parse()) {
             it.policies[policy] += value;
         }
@@ -84,6 +93,18 @@ const STRATEGY_METRICS: &[(&Definition, Read<Counts>)] = &[
     (&def::LOCK_HOLD_LAG, |it, labels, value| it.hold_lag.read(labels, value)),
     (&def::LOCK_HOLD_TTL_RATIO, |it, labels, value| it.age.read(labels, value)),
 ];
+
+/// Adds the value of a series to the sum for its label.
+fn add_to<K: EnumArray<f64> + FromStr>(sums: &mut EnumMap<K, f64>, label: &str, value: f64) {
+    if let Ok(key) = label.parse() {
+        sums[key] += value;
+    }
+}
+
+/// Adds other sums to these this many times.
+fn add_all<K: EnumArray<f64>>(sums: &mut EnumMap<K, f64>, other: &EnumMap<K, f64>, factor: f64) {
+    sums.values_mut().zip(other.values()).for_each(|(sum, value)| *sum += factor * value);
+}
 
 /// A histogram.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -172,8 +193,10 @@ pub struct Counts {
     /// The other purchases that asked for a lock.
     pub uncontended: f64,
     pub retries: f64,
-    /// The retries for a lock that followed a delay, and no notification.
-    pub polls: f64,
+    /// The durations of the purchases, in seconds.
+    pub time: EnumMap<Part, f64>,
+    pub blocked: EnumMap<Blocker, f64>,
+    pub gave_up: EnumMap<Obstacle, f64>,
     /// Leases that ended before their holders had finished.
     pub violations: f64,
     pub oversold: f64,
@@ -187,8 +210,6 @@ pub struct Counts {
     pub wait: Buckets,
     /// How long buyers held the lock, in seconds.
     pub hold: Buckets,
-    /// How long a released lock stayed free while the same process had waiters, in seconds.
-    pub handoff: Buckets,
     /// The part of each hold that was event loop lag, in seconds.
     pub hold_lag: Buckets,
     /// The age of leases at their release, as a part of their ttl.
@@ -202,12 +223,11 @@ impl Counts {
 
     /// Adds other counts to these this many times. -1 takes them away.
     fn add(&mut self, other: &Self, factor: f64) {
-        for (outcome, count) in &other.purchases {
-            self.purchases[outcome] += factor * count;
-        }
-        for (policy, count) in &other.policies {
-            self.policies[policy] += factor * count;
-        }
+        add_all(&mut self.purchases, &other.purchases, factor);
+        add_all(&mut self.policies, &other.policies, factor);
+        add_all(&mut self.time, &other.time, factor);
+        add_all(&mut self.blocked, &other.blocked, factor);
+        add_all(&mut self.gave_up, &other.gave_up, factor);
         for (sum, delta) in self.numbers().into_iter().zip(other.clone().numbers()) {
             *sum += factor * *delta;
         }
@@ -217,18 +237,16 @@ impl Counts {
         self.mistakes.retain(|_, count| *count > 0.0);
         self.wait.merge(&other.wait, factor);
         self.hold.merge(&other.hold, factor);
-        self.handoff.merge(&other.handoff, factor);
         self.hold_lag.merge(&other.hold_lag, factor);
         self.age.merge(&other.age, factor);
     }
 
-    fn numbers(&mut self) -> [&mut f64; 8] {
+    fn numbers(&mut self) -> [&mut f64; 7] {
         [
             &mut self.attempts,
             &mut self.contended,
             &mut self.uncontended,
             &mut self.retries,
-            &mut self.polls,
             &mut self.violations,
             &mut self.oversold,
             &mut self.lost_updates,
@@ -245,6 +263,22 @@ impl Counts {
         self.purchases.values().sum()
     }
 
+    /// The sums from which a bottleneck is named. `load` is that of the same period.
+    pub fn totals(&self, load: &Load) -> Totals {
+        Totals {
+            purchases: self.all(),
+            contended: self.contended,
+            retries: self.retries,
+            time: self.time,
+            blocked: self.blocked,
+            gave_up: self.gave_up,
+            holds: self.hold.count(),
+            hold_time: self.hold.sum(),
+            lag_samples: load.lag.count(),
+            lag_time: load.lag.sum(),
+        }
+    }
+
     fn is_empty(&self) -> bool {
         self.all() == 0.0
             && self.mistakes.is_empty()
@@ -257,6 +291,8 @@ impl Counts {
 pub struct Load {
     /// How long new purchases and retries waited for their turn, in seconds.
     pub scheduler_wait: Buckets,
+    /// The samples of the event loop lag, in seconds.
+    pub lag: Buckets,
     /// How long purchase requests took, whatever their status, in seconds.
     pub request_latency: Buckets,
     /// Shed purchases, by reason. No count is 0.
@@ -267,6 +303,7 @@ impl Load {
     /// Adds another load this many times. -1 subtracts it.
     pub fn add(&mut self, other: &Self, factor: f64) {
         self.scheduler_wait.merge(&other.scheduler_wait, factor);
+        self.lag.merge(&other.lag, factor);
         self.request_latency.merge(&other.request_latency, factor);
         for (reason, count) in &other.shed {
             *self.shed.entry(reason.clone()).or_default() += factor * count;

@@ -125,6 +125,8 @@ pub struct TimeSeries {
     /// The lines, over negative seconds from now. NaN marks a gap without data. The index before
     /// each line selects its style, so that adjacent charts draw the same series alike.
     pub lines: Vec<(usize, Curve)>,
+    /// Whether each line is drawn on top of the previous ones. All then have the same times.
+    pub is_stacked: bool,
     /// A threshold that values should stay below.
     pub limit: Option<f64>,
     /// Events: the time in seconds from now, and a letter.

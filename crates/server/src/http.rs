@@ -47,6 +47,7 @@ fn routes() -> OpenApiRouter<Arc<App>> {
     OpenApiRouter::with_openapi(ApiDoc::openapi())
         .routes(routes!(api::lock_holders::locks, api::lock_holders::end_lease))
         .routes(routes!(api::latency::latency, api::latency::start_spike))
+        .routes(routes!(api::bottleneck::bottleneck))
         .routes(routes!(ui::recommendation::which))
         .routes(routes!(ui::live::live))
         .routes(routes!(ui::live::clear_live))

@@ -15,12 +15,14 @@
 //!   ledger in the same atomic step.
 //! - The [`Recorder`](history::recorder::Recorder) appends each step to the product's [`history`].
 //!   The [`audit`] finds an oversell in the ledger, and overlapping holders in the history.
+//! - A receipt says where the purchase's [`time`] went, and [`bottleneck`] names the cause.
 //!
 //! Large futures that other packages await are boxed. Otherwise, each of those packages would
 //! compile their bodies again.
 
 pub mod audit;
 pub mod backends;
+pub mod bottleneck;
 pub mod history;
 pub mod lock_free;
 pub mod measure;
@@ -36,3 +38,4 @@ pub mod shop;
 pub mod stock;
 mod strategies;
 pub mod strategy;
+pub mod time;

@@ -6,7 +6,7 @@ pub mod receipt;
 pub mod span;
 
 use serde::{Deserialize, Serialize};
-use tokio::time::Duration;
+use tokio::time::{Duration, Instant};
 
 use crate::{
     mistake::Mistake,
@@ -49,6 +49,9 @@ pub struct Order {
     /// Faults that are to happen during this purchase.
     #[serde(skip)]
     pub faults: Faults,
+    /// When the request arrived, if that was before the shop got it. Its duration counts from then.
+    #[serde(skip)]
+    pub arrived: Option<Instant>,
 }
 
 impl Order {
@@ -69,6 +72,7 @@ impl Order {
             extensions: 0,
             patience: RetryOptions::default(),
             faults: Faults::default(),
+            arrived: None,
         }
     }
 

@@ -25,19 +25,25 @@ pub mod reset;
 mod revoke;
 mod stock_access;
 mod stuck_locks;
+mod time_accounting;
 pub(crate) mod wait_observer;
 
-use std::sync::Arc;
+use std::{pin::pin, sync::Arc};
 
 use futures_util::future::BoxFuture;
 use tokio::{
     sync::Notify,
-    time::{self, Duration, Instant},
+    time::{self, Duration},
 };
 
 use self::{
-    attempt_limit::AttemptLimit, buyer_locks::BuyerLocks, fifo::LockQueues,
-    locked_purchase::LockedPurchase, reset::Resets, stuck_locks::StuckLocks,
+    attempt_limit::AttemptLimit,
+    buyer_locks::BuyerLocks,
+    fifo::LockQueues,
+    locked_purchase::LockedPurchase,
+    reset::Resets,
+    stuck_locks::StuckLocks,
+    time_accounting::{Account, Accounts},
     wait_observer::WaitObserver,
 };
 use crate::{
@@ -97,6 +103,7 @@ pub struct Shop {
     recent_products: RecentProducts,
     last_snapshot: SnapshotCache,
     stuck_locks: StuckLocks,
+    accounts: Accounts,
     buyer_locks: BuyerLocks,
     claims: Claims,
     /// How long a store keeps an idle product.
@@ -125,6 +132,7 @@ impl Shop {
             recent_products: RecentProducts::default(),
             last_snapshot: SnapshotCache::default(),
             stuck_locks: StuckLocks::new(dependencies),
+            accounts: Accounts::default(),
             buyer_locks: BuyerLocks::default(),
             claims: dependencies.releases.claims().clone(),
             keep: dependencies.keep,
@@ -186,8 +194,9 @@ impl Shop {
     pub fn purchase<'a>(&'a self, order: &'a Order) -> BoxFuture<'a, Receipt> {
         Box::pin(async move {
             let observer = self.observer(order);
-            let receipt = self.sell(order, &observer).await;
-            self.complete(order, receipt, observer.is_contended())
+            let mut account = self.accounts.open(order);
+            let receipt = account.stopwatch.measure(pin!(self.sell(order, &observer))).await;
+            self.complete(order, receipt, &mut account, observer.is_contended())
         })
     }
 
@@ -201,7 +210,6 @@ impl Shop {
     }
 
     async fn sell(&self, order: &Order, observer: &WaitObserver<'_>) -> Receipt {
-        let started = Instant::now();
         let strategy = order.strategy;
         let mut receipt = Receipt::blank(order.items.len());
         let store = order.store();
@@ -258,7 +266,6 @@ impl Shop {
                 self.recent_products.touch(product, Some(strategy));
             }
         }
-        receipt.duration = started.elapsed();
         let _priority = pacing::prioritize();
         self.oversells.count(stock, strategy, &order.items, &receipt.sales).await;
         receipt
@@ -286,7 +293,14 @@ impl Shop {
     }
 
     /// Reports an order that has ended to all that track orders, and completes its receipt.
-    fn complete(&self, order: &Order, mut receipt: Receipt, is_contended: bool) -> Receipt {
+    fn complete(
+        &self,
+        order: &Order,
+        mut receipt: Receipt,
+        account: &mut Account<'_>,
+        is_contended: bool,
+    ) -> Receipt {
+        self.close_account(account, order, &mut receipt, is_contended);
         self.notify_if_default_is_missing(&receipt);
         let is_new_purchase =
             !receipt.repeated && !receipt.failure.as_ref().is_some_and(Failure::is_rejection);
@@ -321,6 +335,7 @@ impl Shop {
         let metrics = self.metrics.of(order.strategy);
         metrics.purchases[receipt.outcome].increment(1);
         self.metrics.waits[order.strategy].purchases[is_contended].increment(1);
+        metrics.time.record(receipt);
         if receipt.outcome == Outcome::Fenced {
             metrics.lock.fencing_rejections.increment(1);
         }

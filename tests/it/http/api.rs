@@ -53,7 +53,7 @@ async fn purchase_response_has_all_members() {
     assert!(number("duration_ms") >= number("wait_ms") + number("hold_ms"));
     assert_eq!(reply.header("cache-control"), "no-store");
     let timing = reply.header("server-timing");
-    assert!(["wait;dur=", "work;dur=", "backend;dur="].iter().all(|it| timing.contains(it)));
+    assert!(["locklab;dur=", "work;dur=", "backend;dur="].iter().all(|it| timing.contains(it)));
     let stock = server.get("/stock/p").await.json;
     let expected = json!({
         "product_id": "p", "store": "redis", "stock": 3, "initial": 5, "sold": 2, "oversold": 0,

@@ -2,6 +2,8 @@
 
 mod api;
 mod bad_input;
+#[cfg(feature = "slow-tests")]
+mod bottlenecks;
 mod causes;
 mod client_disconnect;
 mod heavy_load;
@@ -12,3 +14,4 @@ mod overload;
 mod security;
 mod short_ttls;
 mod suggestions;
+mod time_parts;

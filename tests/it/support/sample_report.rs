@@ -120,6 +120,7 @@ fn time_series(count: usize) -> TimeSeries {
         (line, Curve::new(&name(line), points))
     };
     TimeSeries {
+        is_stacked: false,
         title: format!("what has been sold, {count} locks"),
         y: "purchases/s",
         seconds: 300.0,

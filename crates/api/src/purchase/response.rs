@@ -4,6 +4,7 @@ use std::{collections::BTreeMap, sync::LazyLock};
 
 use axum::http::{HeaderValue, StatusCode};
 use serde::Serialize;
+use tokio::time::Duration;
 use utoipa::{IntoResponses, ToSchema};
 
 use crate::response::problem::{Responses, describe_responses};
@@ -17,6 +18,7 @@ use locklab_shop::{
     },
     outcome::Outcome,
     stock::ledger::ItemResult,
+    time::TimeSpent,
 };
 
 /// The process id, cached to avoid a system call per response.
@@ -39,7 +41,8 @@ pub struct PurchaseReply {
     /// The stock after the purchase, or −1 if the stock was never read. For a cart, this is always
     /// −1.
     stock_after: i64,
-    /// Total time in milliseconds, including the lock release.
+    /// Total time in milliseconds, from the arrival of the request to the end of the lock release.
+    /// The `Server-Timing` header has its parts.
     duration_ms: f64,
     /// Why nothing was sold; null on success.
     error: Option<String>,
@@ -206,24 +209,24 @@ pub fn status(outcome: Outcome, strict: bool) -> StatusCode {
     }
 }
 
-/// The `Server-Timing` header: time spent in lock wait, work, injected pauses and backend calls.
-pub fn server_timing(receipt: &Receipt) -> Option<HeaderValue> {
-    let Receipt { wait, work, paused, duration, .. } = *receipt;
-    let backend = duration.saturating_sub(wait + work + paused);
+/// The `Server-Timing` header: the parts that are not zero, in milliseconds.
+pub fn server_timing(time: &TimeSpent) -> Option<HeaderValue> {
     let mut timing = Vec::with_capacity(96);
-    for (label, elapsed) in [
-        ("wait;dur=", wait),
-        (", work;dur=", work),
-        (", fault;dur=", paused),
-        (", backend;dur=", backend),
-    ] {
-        timing.extend_from_slice(label.as_bytes());
-        if elapsed.is_zero() {
-            timing.push(b'0');
+    // The running total is rounded, so that the parts add up to `duration_ms`.
+    let (mut total, mut shown_us) = (Duration::ZERO, 0);
+    for (part, elapsed) in time.parts() {
+        total += elapsed;
+        let micros = total.as_micros() as u64 - shown_us;
+        if micros == 0 {
             continue;
         }
+        shown_us += micros;
+        let separator = if timing.is_empty() { "" } else { ", " };
+        for text in [separator, part.name(), ";dur="] {
+            timing.extend_from_slice(text.as_bytes());
+        }
         // serde_json formats numbers several times faster than `format!`, but writes 5 as 5.0.
-        serde_json::to_writer(&mut timing, &millis(elapsed)).ok()?;
+        serde_json::to_writer(&mut timing, &(micros as f64 / 1e3)).ok()?;
         if timing.ends_with(b".0") {
             timing.truncate(timing.len() - 2);
         }
@@ -233,18 +236,22 @@ pub fn server_timing(receipt: &Receipt) -> Option<HeaderValue> {
 
 #[cfg(test)]
 mod tests {
-    use tokio::time::Duration;
-
     use super::*;
+    use locklab_shop::time::Part;
 
     #[test]
-    fn server_timing_is_in_milliseconds() {
-        let wait = Duration::from_micros(1_020);
-        let work = Duration::from_millis(50);
-        let receipt =
-            Receipt { wait, work, duration: Duration::from_micros(51_021), ..Receipt::default() };
-        let timing = server_timing(&receipt).unwrap();
-        assert_eq!(timing, "wait;dur=1.02, work;dur=50, fault;dur=0, backend;dur=0.001");
+    fn server_timing_adds_up_to_the_duration() {
+        let mut time = TimeSpent::default();
+        for (part, nanos) in [
+            (Part::Lock, 1_020_600),
+            (Part::Pool, 300),
+            (Part::Backend, 900),
+            (Part::Work, 50_000_000),
+        ] {
+            time.add(part, Duration::from_nanos(nanos));
+        }
+        assert_eq!(server_timing(&time).unwrap(), "lock;dur=1.02, backend;dur=0.001, work;dur=50");
+        assert_eq!(millis(time.total()), 51.021);
     }
 
     #[test]

@@ -201,8 +201,10 @@ fn draw_time_series(
     starts: &[(f64, usize)],
     across: i32,
 ) -> Markup {
-    let TimeSeries { title, y: unit, seconds, lines, limit, marks } = course;
-    let values = || lines.iter().flat_map(|(_, line)| &line.points).map(|(_, value)| *value);
+    let TimeSeries { title, y: unit, seconds, lines, is_stacked, limit, marks } = course;
+    let outlines = outlines(course);
+    let values = || outlines.iter().flat_map(|(_, points)| points).map(|(_, value)| *value);
+    let opacity = if *is_stacked { "1" } else { "0.08" };
     let scale = Scale::from_zero(scale::span(values().chain(*limit)).unwrap_or((0.0, 0.0)));
     let ticks = value_ticks(&scale, unit, values().all(|it| it.is_nan() || it.fract() == 0.0));
     let labels = ticks.iter().map(|(_, label)| width(label, SIZE)).max().unwrap_or(0);
@@ -239,20 +241,36 @@ fn draw_time_series(
             @let y = y + if y < bottom / 2 { 9 } else { -9 };
             (text(&caption, (left + 2, y), "start", &label))
         }
-        @for (at, line) in lines {
-            @let stroke = Stroke::new(*at, line.style);
-            @for run in line.points.split(|(_, value)| !value.is_finite()) {
+        @for (stroke, points) in &outlines {
+            @for run in points.split(|(_, value)| !value.is_finite()) {
                 @let places = chart.places(&visible(run, *seconds));
                 @if let (Some(&(first, _)), Some(&(last, _))) = (places.first(), places.last()) {
                     @let outline = [&places[..], &[(last, bottom), (first, bottom)]].concat();
-                    polygon points=(list(&outline)) fill=(stroke.colour) fill-opacity="0.08" {}
-                    (stroke.through(&places))
+                    polygon points=(list(&outline)) fill=(stroke.colour) fill-opacity=(opacity) {}
+                    @if !is_stacked { (stroke.through(&places)) }
                 }
             }
         }
         (legend)
     };
     picture(title, (across, height), None, &shapes)
+}
+
+/// The upper edge of each line's area, in the order of drawing. In a stack, the lower areas cover
+/// the higher ones.
+fn outlines(course: &TimeSeries) -> Vec<(Stroke, Vec<(f64, f64)>)> {
+    let mut outlines: Vec<(Stroke, Vec<(f64, f64)>)> = Vec::new();
+    for (at, line) in &course.lines {
+        let mut points = line.points.clone();
+        if let Some((_, below)) = outlines.last().filter(|_| course.is_stacked) {
+            points.iter_mut().zip(below).for_each(|((_, value), (_, base))| *value += base);
+        }
+        outlines.push((Stroke::new(*at, line.style), points));
+    }
+    if course.is_stacked {
+        outlines.reverse();
+    }
+    outlines
 }
 
 /// At most five ticks, with their unit. A series of whole numbers gets no fractional ticks.

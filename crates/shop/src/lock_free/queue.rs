@@ -70,6 +70,7 @@ use locklab_locks::{
     error::BackendError,
     step::Step,
     token::OwnerToken,
+    wait::stopwatch::Wait,
 };
 
 /// How often a client polls for its result, in case the notification is lost.
@@ -191,7 +192,8 @@ impl Queue {
         order.faults.inject(Step::Enqueue).await.map_err(&failed)?;
         let started = Instant::now();
         let deadline = started + order.patience.wait;
-        let subscription = self.redis.subscriber().subscribe(&self.tickets.channel(&key)).await;
+        let channel = self.tickets.channel(&key);
+        let subscription = Wait::Backend.label(self.redis.subscriber().subscribe(&channel)).await;
         // If the request cannot be notified, it polls for its result every [`POLL_INTERVAL`].
         let subscription = subscription.unwrap_or_else(|_| Subscription::new(Arc::default(), ()));
         // This server becomes a candidate before it enqueues the ticket, so that the ticket has a
@@ -225,7 +227,7 @@ impl Queue {
                 tokio::select! {
                     biased;
                     // At once, if the ticket was answered since the subscription.
-                    () = subscription.notified() => is_notified = true,
+                    () = Wait::Consumer.label(subscription.notified()) => is_notified = true,
                     () = order.patience.gone.cancelled() => break,
                     () = time::sleep_until(deadline) => break,
                     () = time::sleep(POLL_INTERVAL) => {}

@@ -68,6 +68,14 @@ definitions! {
     PURCHASES: "locklab_purchases_total", Kind::Counter,
         "Counts completed purchases, by strategy and outcome. Shed, cancelled and invalid \
          requests and idempotent replays are not counted.";
+    PURCHASE_TIME: "locklab_purchase_time_seconds_total", Kind::Counter,
+        "Adds up the durations of completed purchases, from their arrival. At any moment, a \
+         purchase is in exactly one `part`, as in its `Server-Timing` header.";
+    PURCHASE_BLOCKED: "locklab_purchase_blocked_seconds_total", Kind::Counter,
+        "Adds up the waits of completed purchases for a `row` on a database connection, behind a \
+         `dead_holder`, and at the `attempt_limit` in front of a slow backend.";
+    PURCHASES_GIVEN_UP: "locklab_purchases_given_up_total", Kind::Counter,
+        "Counts purchases that did not get their turn, by the `obstacle` that they gave up on.";
     PURCHASE_RETRIES: "locklab_purchase_retries_total", Kind::Counter,
         "Counts retries to acquire a lock. For lock-free strategies, this metric counts retries of \
          the sale itself.";

@@ -75,7 +75,8 @@ impl Exporter {
     /// The metrics that the live pages read every second.
     #[must_use]
     pub fn render_overview(&self) -> String {
-        self.recorder.overview.handle().render()
+        // The counters of the `metrics` crate are integers, so those of seconds are kept in gauges.
+        self.recorder.overview.handle().render().replace("_total gauge\n", "_total counter\n")
     }
 
     /// Sorts recorded samples into their buckets. Otherwise they would use more and more memory

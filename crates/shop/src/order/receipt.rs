@@ -1,5 +1,6 @@
 //! The receipt of an order: its outcome, and the steps that it completed.
 
+use enum_map::EnumMap;
 use tokio::time::{Duration, Instant};
 
 use crate::{
@@ -11,9 +12,14 @@ use crate::{
         idempotency::{IdempotencyRecord, StoredResult},
         ledger::{ItemResult, Sold},
     },
+    time::{Blocker, Obstacle, TimeSpent},
 };
 use locklab_locks::{
-    duration::TIME_MAX, error::BackendError, lock::Votes, step::Step, wait::precise_timer,
+    duration::TIME_MAX,
+    error::BackendError,
+    lock::Votes,
+    step::Step,
+    wait::{precise_timer, stopwatch::Wait},
 };
 
 /// The reason in [`Receipt::degraded`] if `mistake=fail-open` met a held lock. k6 scripts match it.
@@ -55,8 +61,14 @@ pub struct Receipt {
     /// From the grant of the last lock to the end of the last release; zero if no lock was held.
     /// Under `queue`, from the end of the wait until the result has arrived.
     pub hold: Duration,
-    /// How long the whole purchase took.
+    /// How long the whole purchase took, from its arrival.
     pub duration: Duration,
+    /// The parts of `duration`.
+    pub time: TimeSpent,
+    /// The waits whose cause the parts do not tell.
+    pub blocked: EnumMap<Blocker, Duration>,
+    /// What it gave up on, if it did.
+    pub gave_up: Option<Obstacle>,
     /// Where it was first noticed that a lease had outlived its deadline, if one had.
     pub violation: Option<Violation>,
     /// Why the order failed, if its outcome is a failure.
@@ -234,7 +246,8 @@ impl Receipt {
     /// Simulated work: a sleep of at least `delay`.
     pub async fn work(delay: Duration) {
         if !delay.is_zero() {
-            precise_timer::sleep_until(Instant::now() + delay.min(TIME_MAX)).await;
+            let until = Instant::now() + delay.min(TIME_MAX);
+            Wait::Work.label(precise_timer::sleep_until(until)).await;
         }
     }
 

@@ -28,7 +28,7 @@ use locklab_locks::{
     lock::Group,
     name::Name,
     step::Step,
-    wait::{RetryOptions, RetryOutcome, RetryPolicy, pacing},
+    wait::{RetryOptions, RetryOutcome, RetryPolicy, pacing, stopwatch::Wait},
 };
 
 /// How all attempts to acquire one lock ended. `Ok(None)` means that the lock was busy.
@@ -100,7 +100,7 @@ impl LockedPurchase<'_> {
                 Duration::ZERO..=if is_rolled_back { retry_options.base } else { *ttl },
             );
             let backoff = backoff.min(deadline.saturating_duration_since(Instant::now()));
-            retry_options.gone.run_until_cancelled(time::sleep(backoff)).await;
+            retry_options.gone.run_until_cancelled(Wait::Retry.label(time::sleep(backoff))).await;
         }
     }
 
@@ -197,7 +197,8 @@ impl LockedPurchase<'_> {
             needs_own,
         };
         let key = (self.order.strategy, items[item].product.clone());
-        self.shop.fifo_queues.turn(key, requirements, until, &retry_options.gone).await
+        let turn = self.shop.fifo_queues.turn(key, requirements, until, &retry_options.gone);
+        Wait::Lock.label(turn).await
     }
 
     /// Competes for the lock `name` at the lock service, with the order's retry policy.

@@ -30,6 +30,7 @@ use locklab_locks::{
     wait::{
         admission::{Admission, Permit},
         pacing,
+        stopwatch::Wait,
     },
 };
 
@@ -136,7 +137,7 @@ impl AttemptLimit {
         self.window.lock().attempts += 1;
         let mut attempt =
             AttemptPermit { limit: self, permit: None, started: Instant::now(), is_probe: false };
-        attempt.permit = self.permits.acquire().await.ok();
+        attempt.permit = Wait::AttemptLimit.label(self.permits.acquire()).await.ok();
         attempt.started = Instant::now();
         attempt.is_probe = self.window.lock().limit == LIMIT_MIN;
         attempt

@@ -1,6 +1,8 @@
 //! Idempotent purchases: an order with an idempotency key takes effect once, however often it is
 //! retried.
 
+use std::pin::pin;
+
 use futures_util::future::BoxFuture;
 use tokio::time::{self, Duration, Instant};
 
@@ -24,7 +26,7 @@ use locklab_locks::{
     error::BackendError,
     step::Step,
     token::OwnerToken,
-    wait::{RetryOptions, RetryPolicy, pacing},
+    wait::{RetryOptions, RetryPolicy, pacing, stopwatch::Wait},
 };
 
 /// The initial backoff for polling whether another request has finished the same order. It doubles
@@ -50,50 +52,57 @@ impl Shop {
         name: IdempotencyKey,
     ) -> BoxFuture<'a, Receipt> {
         Box::pin(async move {
-            let started = Instant::now();
-            let stock = match self.stock(order.store()) {
-                Ok(stock) => stock,
-                Err(_) => return self.purchase(order).await,
-            };
-            let ttl = ANSWER_TTL.min(self.keep);
-            let mut is_contended = false;
-            let mut receipt = match begin(stock, order, name, ttl).await {
-                Ok((key, None)) => {
-                    order.key = Some(key);
-                    // One deadline covers the wait for the original, and that for the lock.
-                    order.patience.wait = order.patience.wait.saturating_sub(started.elapsed());
-                    let observer = self.observer(order);
-                    let receipt = self.sell(order, &observer).await;
-                    is_contended = observer.is_contended();
-                    receipt
-                }
-                Ok((key, Some(result))) => {
-                    let mut receipt = Receipt::blank(order.items.len());
-                    receipt.repeat(result, Some(&key));
-                    receipt
-                }
-                Err(failure) => {
-                    let mut receipt = Receipt::blank(order.items.len());
-                    receipt.fail(failure);
-                    receipt
-                }
-            };
-            let _priority = pacing::prioritize();
-            if let Some(key) = &order.key
-                && let Err(error) = end(stock, key, &mut receipt, &order.patience).await
-            {
-                tracing::debug!(%error, "could not store the idempotent response");
-                receipt.fail(match error {
-                    // As in `begin`: an earlier request with this key may be selling right now.
-                    BackendError::Contended { .. } | BackendError::Undone { .. } => {
-                        Failure::KeyInUse
-                    }
-                    error => failed_at(Step::Write)(error),
-                });
-            }
-            receipt.duration = started.elapsed();
-            self.complete(order, receipt, is_contended)
+            let Ok(stock) = self.stock(order.store()) else { return self.purchase(order).await };
+            let mut account = self.accounts.open(order);
+            let (receipt, is_contended) =
+                account.stopwatch.measure(pin!(self.sell_once(stock, order, name))).await;
+            self.complete(order, receipt, &mut account, is_contended)
         })
+    }
+
+    /// Returns the receipt, and whether the purchase was contended.
+    async fn sell_once(
+        &self,
+        stock: &dyn Stock,
+        order: &mut Order,
+        name: IdempotencyKey,
+    ) -> (Receipt, bool) {
+        let started = Instant::now();
+        let ttl = ANSWER_TTL.min(self.keep);
+        let mut is_contended = false;
+        let mut receipt = match begin(stock, order, name, ttl).await {
+            Ok((key, None)) => {
+                order.key = Some(key);
+                // One deadline covers the wait for the original, and that for the lock.
+                order.patience.wait = order.patience.wait.saturating_sub(started.elapsed());
+                let observer = self.observer(order);
+                let receipt = self.sell(order, &observer).await;
+                is_contended = observer.is_contended();
+                receipt
+            }
+            Ok((key, Some(result))) => {
+                let mut receipt = Receipt::blank(order.items.len());
+                receipt.repeat(result, Some(&key));
+                receipt
+            }
+            Err(failure) => {
+                let mut receipt = Receipt::blank(order.items.len());
+                receipt.fail(failure);
+                receipt
+            }
+        };
+        let _priority = pacing::prioritize();
+        if let Some(key) = &order.key
+            && let Err(error) = end(stock, key, &mut receipt, &order.patience).await
+        {
+            tracing::debug!(%error, "could not store the idempotent response");
+            receipt.fail(match error {
+                // As in `begin`: an earlier request with this key may be selling right now.
+                BackendError::Contended { .. } | BackendError::Undone { .. } => Failure::KeyInUse,
+                error => failed_at(Step::Write)(error),
+            });
+        }
+        (receipt, is_contended)
     }
 }
 
@@ -168,7 +177,8 @@ async fn begin(
 /// Sleeps before polling the store again for a stored result. Fails when the caller stops waiting.
 async fn back_off(order: &Order, deadline: Instant, backoff: &mut Duration) -> Result<(), Failure> {
     let remaining = deadline.saturating_duration_since(Instant::now());
-    let sleep = order.patience.gone.run_until_cancelled(time::sleep(remaining.min(*backoff)));
+    let sleep = Wait::Retry.label(time::sleep(remaining.min(*backoff)));
+    let sleep = order.patience.gone.run_until_cancelled(sleep);
     if remaining.is_zero() || sleep.await.is_none() {
         return Err(Failure::KeyInUse);
     }

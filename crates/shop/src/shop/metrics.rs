@@ -12,8 +12,10 @@ use crate::{
     lock_free::metrics::SaleMetrics,
     metrics::definitions as def,
     mistake::Mistake,
+    order::receipt::Receipt,
     outcome::{Outcome, Violation},
     strategy::{StrategyId, StrategyMap},
+    time::{Blocker, Obstacle, Part},
 };
 use locklab_locks::{
     error::BackendError, lock::ReleaseOutcome, metrics::Registry, wait::RetryPolicy,
@@ -64,6 +66,7 @@ pub struct StrategyMetrics {
     pub retries: Counter,
     /// The metrics of its lock.
     pub lock: LockMetrics,
+    pub(super) time: TimeMetrics,
 }
 
 impl StrategyMetrics {
@@ -82,6 +85,32 @@ impl StrategyMetrics {
             sales: SaleMetrics::new(registry, definition.name),
             retries: def::PURCHASE_RETRIES.counter(registry, &lock),
             lock: LockMetrics::new(LockRegistries::new(registry, id), definition.name),
+            time: TimeMetrics {
+                parts: def::PURCHASE_TIME.gauges(registry, &lock, "part"),
+                blocked: def::PURCHASE_BLOCKED.gauges(registry, &lock, "blocker"),
+                given_up: def::PURCHASES_GIVEN_UP.counters(registry, &lock, "obstacle"),
+            },
+        }
+    }
+}
+
+/// Where the time of a strategy's purchases went. The exporter shows these gauges as counters.
+pub(super) struct TimeMetrics {
+    parts: EnumMap<Part, Gauge>,
+    blocked: EnumMap<Blocker, Gauge>,
+    given_up: EnumMap<Obstacle, Counter>,
+}
+
+impl TimeMetrics {
+    pub(super) fn record(&self, receipt: &Receipt) {
+        for (part, time) in receipt.time.parts() {
+            self.parts[part].increment(time);
+        }
+        for (blocker, time) in receipt.blocked.iter().filter(|(_, time)| !time.is_zero()) {
+            self.blocked[blocker].increment(*time);
+        }
+        if let Some(obstacle) = receipt.gave_up {
+            self.given_up[obstacle].increment(1);
         }
     }
 }

@@ -15,6 +15,7 @@ use locklab_locks::{
     clients::{redlock::RedlockClient, sql::SqlClient},
     error::BackendError,
     lease::manager::LockManager,
+    wait::stopwatch::Wait,
 };
 
 /// The cause of a timeout in a queue that has only purchases of one product.
@@ -64,6 +65,7 @@ pub(super) async fn diagnose(
         }
     };
     let checks = try_join(check_health(backends, order.store().into(), order), lock_service);
+    let checks = Wait::Backend.label(checks);
     if let Some(Err(outage)) = order.patience.gone.run_until_cancelled(checks).await {
         *timeout = outage;
     }

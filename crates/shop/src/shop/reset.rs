@@ -124,6 +124,7 @@ impl Shop {
             Some(store) => vec![(store, self.stock(store)?)],
             None => self.stocks.all().collect(),
         };
+        self.accounts.note_reset(product);
         let mut evict_error = None;
         let mut still_held = Vec::new();
         for (store, stock) in stores {

@@ -24,8 +24,17 @@ use locklab_lab::http_client;
 use locklab_locks::error::Cause;
 
 /// Route prefixes that cover all servers.
-const SUPERVISOR_ROUTES: [&str; 8] =
-    ["/races", "/live", "/events", "/problems", "/servers", "/targets", "/metrics", "/latency"];
+const SUPERVISOR_ROUTES: [&str; 9] = [
+    "/races",
+    "/live",
+    "/events",
+    "/problems",
+    "/servers",
+    "/targets",
+    "/metrics",
+    "/latency",
+    "/bottleneck",
+];
 /// The live-update stream of the locks page. Each server knows only its own orders.
 const PER_PROCESS_QUERY: &str = "page=locks";
 /// The timeout for the supervisor's response headers, longer than the request body timeout. The

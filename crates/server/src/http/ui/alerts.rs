@@ -16,6 +16,7 @@ use crate::http::{
         live_data::{
             View,
             alert_rules::{Alert, Severity, firing_alerts},
+            bottlenecks,
             time_series::TimeSeriesStore,
         },
     },
@@ -53,8 +54,8 @@ const CHECKS: [(&str, &str); 12] = [
 pub async fn problems(State(app): State<Arc<App>>) -> Page {
     let shared_app = Arc::clone(&app);
     let render = move || {
-        let problems = active(&shared_app.backends, &shared_app.live.series_store.lock());
-        list(&problems)
+        let series_store = shared_app.live.series_store.lock();
+        list(&active(&shared_app.backends, &series_store), &series_store)
     };
     let list = app.live.open(View::Problems, render).await;
     let main = html! {
@@ -148,7 +149,8 @@ pub fn summary(problems: &[Alert], oversold: u64) -> Markup {
     }
 }
 
-pub fn list(problems: &[Alert]) -> Markup {
+pub fn list(problems: &[Alert], series_store: &TimeSeriesStore) -> Markup {
+    let bottlenecks = bottlenecks::current(series_store);
     html! {
         div #problems {
             @if unexpected(problems).next().is_none() {
@@ -158,6 +160,10 @@ pub fn list(problems: &[Alert]) -> Markup {
             }
             @if !problems.is_empty() {
                 ul.problems { @for problem in problems { (item(problem)) } }
+            }
+            @if !bottlenecks.is_empty() {
+                h2 { "Bottlenecks" }
+                ul.problems #bottlenecks { @for it in &bottlenecks { (bottleneck_item(it)) } }
             }
             h2 { "Checks" }
             div.checklist {
@@ -202,6 +208,18 @@ fn item(firing: &Alert) -> Markup {
         li.panel {
             span.pill.(class) { (word) } " " strong { (prose(what)) }
             p { (prose(fix)) " " a href=(runbook(alert)) { "Runbook: " (alert) } }
+        }
+    }
+}
+
+fn bottleneck_item(limited: &bottlenecks::Limited) -> Markup {
+    html! {
+        li.panel {
+            span.pill.seen { "Measured" } " " strong { (prose(&limited.headline())) }
+            p {
+                (prose(&limited.explanation())) " "
+                a href="/docs/bottlenecks.md" { "How causes are named" }
+            }
         }
     }
 }

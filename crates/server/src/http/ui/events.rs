@@ -151,7 +151,7 @@ async fn update_live_pages(app: &Arc<App>) {
                     .publish(View::Live, &ui::live::parts(&series_store, &app.fleet, &problems));
             }
             if app.live.is_viewed(View::Problems) {
-                app.live.publish(View::Problems, &ui::alerts::list(&problems));
+                app.live.publish(View::Problems, &ui::alerts::list(&problems, &series_store));
             }
         });
         if let Err(error) = rendered.await {

@@ -21,6 +21,7 @@ use crate::http::{
         live_data::{
             View,
             alert_rules::{Alert, SCHEDULER_WAIT_THRESHOLD, SHORT_WINDOW, Severity, firing_alerts},
+            bottlenecks,
             time_series::{SPAN, TimeSeriesStore},
         },
         process_table,
@@ -31,7 +32,7 @@ use locklab_api::{
     response::problem::Problem,
     scrape::{Buckets, Counts},
 };
-use locklab_report::summary::short;
+use locklab_report::{html::prose, summary::short};
 use locklab_shop::{outcome::Outcome, strategy::StrategyId};
 
 /// How many of the latest samples give the current throughput.
@@ -111,6 +112,7 @@ fn render_page(series_store: &TimeSeriesStore, fleet: &Fleet, problems: &[Alert]
     html! {
         (alerts::summary(problems, total(series_store).oversold as u64))
         (now(series_store))
+        (bottlenecks(series_store))
         div.charts {
             @for (index, (chart, drawing)) in charts::draw(series_store).into_iter().enumerate() {
                 @if index == charts::MAIN_CHARTS { (events(series_store)) }
@@ -143,6 +145,7 @@ pub fn parts(series_store: &TimeSeriesStore, fleet: &Fleet, problems: &[Alert]) 
     html! {
         (alerts::summary(problems, total(series_store).oversold as u64))
         (now(series_store))
+        (bottlenecks(series_store))
         @for (chart, drawing) in charts::draw(series_store) {
             div #(chart.id) { (drawing) }
         }
@@ -216,6 +219,20 @@ fn now(series_store: &TimeSeriesStore) -> Markup {
             }
         }
         p.seen #live-health { (healthy.join(" · ")) }
+    }
+}
+
+fn bottlenecks(series_store: &TimeSeriesStore) -> Markup {
+    html! {
+        div #live-bottlenecks {
+            @for limited in bottlenecks::current(series_store) {
+                p {
+                    strong { (prose(&limited.headline())) "." } " "
+                    (prose(&limited.bottleneck.evidence)) " "
+                    a href="/problems#bottlenecks" { "What helps" }
+                }
+            }
+        }
     }
 }
 

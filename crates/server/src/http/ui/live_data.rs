@@ -3,6 +3,7 @@
 
 mod advice;
 pub mod alert_rules;
+pub mod bottlenecks;
 pub mod scrape_schedule;
 pub mod time_series;
 

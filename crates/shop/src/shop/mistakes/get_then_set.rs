@@ -11,7 +11,7 @@ use locklab_locks::{
     error::BackendError,
     lock::{Attempt, Claim, Grant, Lock, ReleaseOutcome},
     name::Name,
-    wait::Waitable,
+    wait::{Waitable, stopwatch::Wait},
 };
 
 /// The longest time between the GET and the SET.
@@ -53,7 +53,7 @@ impl Lock for GetThenSet {
             return Ok(Attempt::Busy);
         }
         // The bug: another client that sends its GET now also finds the lock free.
-        time::sleep(self.gap).await;
+        Wait::Fault.label(time::sleep(self.gap)).await;
         let mut grant = Grant::until(Instant::now() + claim.ttl);
         if self.strategy.has_fencing_token() {
             let mut incr = redis::cmd("INCR");

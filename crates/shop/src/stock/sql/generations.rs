@@ -16,6 +16,7 @@ use locklab_locks::{
         sql::{SqlClient, Value},
     },
     error::BackendError,
+    wait::stopwatch::Wait,
 };
 
 /// How long a read waits for a shared statement before it sends its own. A slow database thus adds
@@ -52,7 +53,7 @@ impl GenerationReader {
         self.waiting.lock().push((product.clone(), sender));
         let _turn = tokio::select! {
             biased;
-            Ok(generation) = receiver => return Ok(generation),
+            Ok(generation) = Wait::Backend.label(receiver) => return Ok(generation),
             turn = time::timeout(BATCH_WAIT_MAX, self.turn.acquire()) => turn,
         };
         let others: Vec<_> = {

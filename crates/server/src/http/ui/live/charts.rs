@@ -18,7 +18,7 @@ use locklab_report::{
     picture::{Curve, LineStyle, TimeSeries},
     svg,
 };
-use locklab_shop::{outcome::Outcome, strategy::StrategyId};
+use locklab_shop::{outcome::Outcome, strategy::StrategyId, time::Part};
 
 /// The width of a chart in pixels. It fits a phone, or a third of a wide screen.
 const CHART_WIDTH: i32 = 356;
@@ -31,6 +31,8 @@ const INK: usize = 4;
 /// While these charts have nothing to show, they have no drawing, and the stylesheet hides them.
 const ADDED_LATENCY_ID: &str = "live-latency";
 const SCHEDULER_WAIT_ID: &str = "live-scheduler";
+/// The only chart whose lines are stacked.
+const TIME_ID: &str = "live-time";
 /// How many charts come before the events.
 pub const MAIN_CHARTS: usize = 3;
 
@@ -47,7 +49,7 @@ pub struct Chart {
 /// The lines of a chart, each with the index of its style.
 type Lines = Vec<(usize, Curve)>;
 
-const CHARTS: [Chart; 11] = [
+const CHARTS: [Chart; 12] = [
     Chart {
         id: "live-contention",
         title: "Contention",
@@ -70,6 +72,14 @@ const CHARTS: [Chart; 11] = [
         description: "Running total of locks that expired mid-purchase",
         unit: "",
         lines: |steps| running_totals(steps, |it| it.violations),
+        limit: None,
+    },
+    Chart {
+        id: TIME_ID,
+        title: "Where the time went",
+        description: "Mean duration of a purchase, by part",
+        unit: "ms",
+        lines: time_by_part,
         limit: None,
     },
     Chart {
@@ -155,6 +165,7 @@ pub fn draw(store: &TimeSeriesStore) -> impl IntoIterator<Item = (Chart, Markup)
             y: chart.unit,
             seconds: axis.length(),
             lines: (chart.lines)(&steps),
+            is_stacked: chart.id == TIME_ID,
             limit: chart.limit,
             marks: marks.map(|at| (at, MARK)).collect(),
         };
@@ -209,6 +220,22 @@ fn durations(steps: &[Step], name: &str, seconds: fn(&Step) -> Option<f64>) -> O
     let points: Vec<(f64, f64)> = steps.iter().map(point).collect();
     let has_data = points.iter().any(|(_, value)| value.is_finite());
     has_data.then(|| curve(name, points))
+}
+
+fn time_by_part(steps: &[Step]) -> Lines {
+    let line = |&part: &Part| {
+        let mean = |step: &Step| {
+            let sum =
+                |of: &dyn Fn(&Counts) -> f64| step.strategies.values().flatten().map(of).sum();
+            let (time, purchases): (f64, f64) = (sum(&|it| it.time[part]), sum(&Counts::all));
+            if purchases > 0.0 { 1e3 * time / purchases } else { NO_DATA }
+        };
+        let points: Vec<(f64, f64)> = steps.iter().map(|step| (step.at, mean(step))).collect();
+        let has_data = points.iter().any(|(_, mean)| *mean > 0.0);
+        let style = Some(LineStyle { colour: part.colour(), pattern: 0 });
+        has_data.then(|| (part as usize, Curve { style, ..Curve::new(part.name(), points) }))
+    };
+    Part::VARIANTS.iter().filter_map(line).collect()
 }
 
 fn scheduler_wait(steps: &[Step]) -> Lines {

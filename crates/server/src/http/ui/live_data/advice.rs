@@ -1,19 +1,9 @@
-//! The fixes that depend on the situation. None recommends what a strategy already has.
+//! The fixes for expired leases and shed requests. None recommends what a strategy already has.
 
 use locklab_shop::{
     registry::Definition,
     strategy::server::{Backend, Store},
 };
-
-pub const SATURATION: &str = "That delay is Locklab's, and not the lock's. Raise `--servers`, give \
-    Locklab more CPU, or use fewer clients.";
-/// The fix for a symptom of long holds, while Locklab lengthens them.
-pub const LAGGING_HOLDS: &str = "Locklab's own delay lengthens each hold. Remove that delay first, \
-    with fewer clients or more CPU.";
-
-pub const RETRY_DELAY: &str = "Purchases slept between their attempts while the lock was free, \
-    unless another Locklab instance held it. The cause is the retry delay: lower `base` and `cap`, \
-    or use `retry=notify`.";
 
 /// The fix for leases that expire before their release.
 pub fn expiry(strategy: &Definition) -> &'static str {
@@ -49,24 +39,6 @@ pub fn expiry(strategy: &Definition) -> &'static str {
         (true, true) => {
             "Renewal does not cover a long pause, or a backend that loses the lease. Raise the TTL \
              above the longest pause."
-        }
-    }
-}
-
-/// The fix for a lock that most purchases find held. No retry policy changes that.
-pub fn contention(strategy: &Definition) -> &'static str {
-    match strategy.store {
-        Store::Redis => {
-            "Shorten the critical section, spread the load over more products, or use \
-             `lock=atomic`, which needs no lock."
-        }
-        Store::Postgres => {
-            "Shorten the critical section, spread the load over more products, or use \
-             `lock=postgres-atomic`, which needs no separate lock."
-        }
-        Store::MySql => {
-            "Shorten the critical section, spread the load over more products, or use \
-             `lock=mysql-atomic`, which needs no separate lock."
         }
     }
 }

@@ -6,7 +6,7 @@ use tokio::time::Duration;
 use super::{advice, time_series::TimeSeriesStore};
 use locklab_api::scrape::{Buckets, Counts, Load};
 use locklab_report::{counted, summary::short};
-use locklab_shop::{registry::Definition, strategy::Expected};
+use locklab_shop::{bottleneck::CPU_ADVICE, registry::Definition, strategy::Expected};
 
 /// The window for oversells, lost updates and TTL violations, and the window for all else.
 const LONG_WINDOW: Duration = Duration::from_secs(300);
@@ -17,8 +17,6 @@ const CONTENTION_THRESHOLD: f64 = 0.9;
 const PURCHASES_MIN: f64 = 60.0;
 /// The threshold for the p99 wait, in seconds.
 const WAIT_THRESHOLD: f64 = 1.0;
-/// A lock is often free if it is for this share of the time in which purchases want it.
-const IDLE_SHARE_THRESHOLD: f64 = 0.25;
 /// The threshold for the p99 hold time, as a fraction of the TTL.
 const TTL_RATIO_THRESHOLD: f64 = 0.75;
 /// The minimum number of samples for a quantile.
@@ -38,6 +36,10 @@ const LAG_SUM_MIN: f64 = 0.5;
 /// TTL violations are critical from this number on, if they are over this share of all holds.
 const VIOLATIONS_MIN: f64 = 10.0;
 const VIOLATIONS_SHARE_THRESHOLD: f64 = 0.01;
+
+/// The fix for a symptom, which many causes share.
+const SEE_BOTTLENECK: &str =
+    "If one wait stands out, its cause is under Bottlenecks, with what helps.";
 
 /// An alert whose condition is met.
 #[derive(Debug, Clone, PartialEq)]
@@ -85,8 +87,7 @@ pub fn firing_alerts(series_store: &TimeSeriesStore) -> Vec<Alert> {
     let stuck = series_store.stuck();
     // A stuck lock looks like contention, but needs another fix.
     let short = traffic(SHORT_WINDOW).filter(|(id, _)| !stuck.contains(id.name()));
-    let servers = series_store.active_servers(SHORT_WINDOW);
-    let short = short.flat_map(|(id, counts)| latency_alerts(id.definition(), &counts, servers));
+    let short = short.flat_map(|(id, counts)| latency_alerts(id.definition(), &counts));
     let stuck_alerts = stuck.iter().map(|name| Alert {
         alert: "LockStuck",
         what: format!("A stuck lock blocks purchases with `lock={name}`"),
@@ -116,6 +117,11 @@ pub fn firing_alerts(series_store: &TimeSeriesStore) -> Vec<Alert> {
     let load = load_alerts(&series_store.load(SHORT_WINDOW), lock_time);
     let lag = traffic(SHORT_WINDOW).filter_map(|(id, counts)| lag_alert(id.definition(), &counts));
     load.into_iter().chain(lag).chain(long).chain(stuck_alerts).chain(short).chain(races).collect()
+}
+
+/// Whether a strategy's purchases have raised an alert about their waits.
+pub(super) fn waits_too_long(strategy: &Definition, counts: &Counts) -> bool {
+    latency_alerts(strategy, counts).iter().any(|alert| alert.fix == SEE_BOTTLENECK)
 }
 
 fn units(counts: &Counts) -> String {
@@ -209,20 +215,8 @@ fn own_delay_fact(counts: &Counts) -> Option<String> {
     Some(format!("{:.0}% of the hold time was a wait for Locklab's CPU", share * 100.0))
 }
 
-/// Whether the lock was often free while purchases slept between their attempts.
-fn is_idle_between_polls(counts: &Counts, servers: usize) -> bool {
-    let Counts { polls, retries, wait, hold, handoff, .. } = counts;
-    // A delay below the hold time leaves gaps that are mostly round trips.
-    let polls_slowly =
-        *polls > retries / 2.0 && hold.mean().is_some_and(|it| wait.sum() / polls > it);
-    // The handoffs of each process can span the holds of the others, and the same gaps.
-    let servers = servers as f64;
-    let idle = (handoff.sum() - (servers - 1.0) * hold.sum()) / servers;
-    polls_slowly && idle >= IDLE_SHARE_THRESHOLD * (idle + hold.sum())
-}
-
-/// Finds high contention, long waits and long hold times, on this many server processes.
-fn latency_alerts(strategy: &Definition, counts: &Counts, servers: usize) -> Vec<Alert> {
+/// Finds high contention, long waits and long hold times.
+fn latency_alerts(strategy: &Definition, counts: &Counts) -> Vec<Alert> {
     // The bucket of the p99, if it is above a bound. Interpolation could exceed every real sample.
     let above = |buckets: &Buckets, limit: f64| {
         let p99 = buckets.bucket_of(0.99).filter(|_| buckets.count() >= SAMPLES_MIN);
@@ -231,34 +225,23 @@ fn latency_alerts(strategy: &Definition, counts: &Counts, servers: usize) -> Vec
     let mut alerts = Vec::new();
     let mut add = |alert, finding: String, fix| {
         let what = format!("`lock={}` has {finding}", strategy.name);
-        // Each of these grows with the hold time.
-        let fix = if own_delay(counts).is_some() { advice::LAGGING_HOLDS } else { fix };
         alerts.push(Alert { alert, what, fix, severity: Severity::Warning });
     };
     let contention = counts.contention().unwrap_or_default();
     if counts.contended + counts.uncontended > PURCHASES_MIN && contention > CONTENTION_THRESHOLD {
         let finding = format!("{:.0}% contention", contention * 100.0);
-        add("HighContention", finding, advice::contention(strategy));
+        add("HighContention", finding, SEE_BOTTLENECK);
     }
     if let Some((lower, upper)) = above(&counts.wait, WAIT_THRESHOLD) {
         let finding = format!("a p99 lock wait between {lower} s and {upper} s");
-        // The lock explains the slowest 1% only if as many purchases found it held.
-        let fix = match contention >= 0.01 {
-            true if is_idle_between_polls(counts, servers) => advice::RETRY_DELAY,
-            true => {
-                "Purchases found the lock held. If its backend responds quickly, shorten the \
-                 critical section, or reduce concurrency."
-            }
-            false => {
-                "Under 1% of purchases found the lock held. Check the latency of the backend, its \
-                 connection pool, and the scheduler wait."
-            }
-        };
-        add("LockWaitHigh", finding, fix);
+        add("LockWaitHigh", finding, SEE_BOTTLENECK);
     }
     if let Some((lower, upper)) = above(&counts.age, TTL_RATIO_THRESHOLD) {
         let [lower, upper] = [lower, upper].map(|ratio| 100.0 * ratio);
-        let finding = format!("a p99 hold time between {lower:.0}% and {upper:.0}% of the TTL");
+        let finding = format!(
+            "a p99 hold time between {lower:.0}% and {upper:.0}% of the TTL{}",
+            coincidences(own_delay_fact(counts).into_iter())
+        );
         let fix = match counts.age.above(1.0) > 0.0 {
             true => {
                 "Leases already expire before their release. Raise the TTL, or shorten the hold."
@@ -276,7 +259,7 @@ fn lag_alert(strategy: &Definition, counts: &Counts) -> Option<Alert> {
     Some(Alert {
         alert: "LocklabSaturated",
         what: format!("Locklab is saturated: under `lock={}`, {fact}", strategy.name),
-        fix: advice::SATURATION,
+        fix: CPU_ADVICE,
         severity: Severity::Warning,
     })
 }
@@ -292,7 +275,7 @@ fn load_alerts(Load { scheduler_wait, shed, .. }: &Load, lock_time: f64) -> Vec<
             "Locklab is saturated: new purchases and retries waited {} ms on average for its CPU",
             short(wait * 1e3)
         ),
-        fix: advice::SATURATION,
+        fix: CPU_ADVICE,
         severity: Severity::Warning,
     });
     // A draining server rejects purchases on purpose.

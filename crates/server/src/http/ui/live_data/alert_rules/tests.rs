@@ -106,11 +106,10 @@ fn no_alert_recommends_what_the_strategy_already_has() {
         let waits = strategy.has_lock() || strategy.locks_rows() || strategy.name == "queue";
         counts.contended = if waits { 100.0 } else { 0.0 };
         for Alert { alert, fix, .. } in
-            [safety_alerts(strategy, &counts), latency_alerts(strategy, &counts, 1)].concat()
+            [safety_alerts(strategy, &counts), latency_alerts(strategy, &counts)].concat()
         {
             let at = format!("{alert} under {}: {fix}", strategy.name);
-            // The pages do not know the retry policy.
-            assert!(!fix.contains("retry=") && !fix.contains("start to expire"), "{at}");
+            assert!(!fix.contains("start to expire"), "{at}");
             let recommends = |it: &&Definition| fix.contains(&format!("`lock={}`", it.name));
             for other in Definition::standard().filter(recommends) {
                 recommendations += 1;
@@ -120,13 +119,13 @@ fn no_alert_recommends_what_the_strategy_already_has() {
             }
         }
     }
-    assert!(recommendations > Definition::standard().count());
+    assert!(recommendations > 0);
 }
 
 #[test]
 fn a_p99_is_given_by_its_bucket() {
     let alerts = |sample| {
-        let alerts = latency_alerts(StrategyId::Fenced.definition(), &histograms(&[sample; 20]), 1);
+        let alerts = latency_alerts(StrategyId::Fenced.definition(), &histograms(&[sample; 20]));
         Vec::from_iter(alerts.into_iter().map(|it| format!("{}. {}", it.what, it.fix)))
     };
     assert!(alerts(0.75).is_empty());
@@ -181,61 +180,21 @@ fn frequent_ttl_violations_of_a_safe_strategy_are_critical() {
 fn lag_is_blamed_only_if_it_lengthens_many_holds() {
     let safe = StrategyId::Safe.definition();
     let alerts = |counts: Counts| {
-        let counts = Counts { contended: 100.0, violations: 1.0, ..counts };
+        let counts = Counts { violations: 1.0, ..counts };
         let alerts = lag_alert(safe, &counts).into_iter().chain(safety_alerts(safe, &counts));
-        let alerts = alerts.chain(latency_alerts(safe, &counts, 1));
         Vec::from_iter(alerts.map(|it| format!("{}. {}", it.what, it.fix)))
     };
-    let [saturation, violations, contention] = &alerts(holds(200, 0.005, 0.003))[..] else {
-        panic!("three alerts are expected");
+    let [saturation, violations] = &alerts(holds(200, 0.005, 0.003))[..] else {
+        panic!("two alerts are expected");
     };
     let fact = "60% of the hold time was a wait for Locklab's CPU";
     assert!(saturation.contains(fact) && violations.contains(fact), "{saturation} {violations}");
-    assert!(contention.ends_with(advice::LAGGING_HOLDS), "{contention}");
 
     for (count, hold, lag) in
         [(9, 5.0, 3.0), (100, 0.005, 0.003), (200, 0.013, 0.003), (1_000, 0.001, 0.0009)]
     {
         let text = alerts(holds(count, hold, lag)).concat();
-        assert!(!text.contains("Locklab") && text.contains("critical section"), "{text}");
-    }
-}
-
-#[test]
-fn a_long_wait_is_blamed_on_the_lock_only_with_contention() {
-    for (contended, is_blamed) in [(0.0, false), (5.0, true)] {
-        let counts = Counts { contended, uncontended: 15.0, ..histograms(&[3.0; 20]) };
-        let Alert { alert, fix, .. } =
-            latency_alerts(StrategyId::Safe.definition(), &counts, 1).remove(0);
-        assert_eq!((alert, fix.contains("critical section")), ("LockWaitHigh", is_blamed));
-    }
-}
-
-/// Each of 20 purchases waits for 3 s with three retries, and holds the lock for 100 ms.
-#[test]
-fn a_long_wait_for_a_free_lock_is_blamed_on_the_retry_delay() {
-    for (policy, handoff, servers, is_blamed) in [
-        ("fixed", 0.06, 1, true),
-        ("fixed", 0.01, 1, false),
-        ("notify", 0.06, 1, false),
-        ("jitter", 0.11, 2, false),
-        ("jitter", 0.22, 2, true),
-    ] {
-        let exporter = Exporter::default();
-        for (definition, sample) in [
-            (&def::LOCK_WAIT, 3.0),
-            (&def::LOCK_HOLD, 0.1),
-            (&def::LOCK_HANDOFF, handoff),
-            (&def::LOCK_ACQUISITION_RETRIES, 3.0),
-        ] {
-            let labels = [("lock", "safe"), ("retry", policy)];
-            let histogram = definition.histogram(exporter.registry(), &labels);
-            (0..20).for_each(|_| histogram.record(sample));
-        }
-        let counts = Scrape::of(&exporter.render_overview()).strategies[StrategyId::Safe].clone();
-        let counts = Counts { contended: 20.0, retries: 60.0, ..counts };
-        let fix = latency_alerts(StrategyId::Safe.definition(), &counts, servers)[0].fix;
-        assert_eq!(fix == advice::RETRY_DELAY, is_blamed, "{policy} {handoff} {servers}");
+        assert!(!text.contains("Locklab") && text.contains("lost 1 lease"), "{text}");
     }
 }
 
