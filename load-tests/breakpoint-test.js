@@ -7,31 +7,26 @@
 
 import { Counter } from 'k6/metrics';
 
-import { LOCK, countRate, elapsed, latencyLimits, makeArrival, makeShop } from './lib/arrivals.js';
-import { bottleneckOf, lackedOnlyVus } from './lib/bottleneck.js';
+import { Shop, countRate, elapsed, latencyLimits } from './lib/arrivals.js';
 import { seconds, wholeNumber } from './lib/config.js';
-import { guarded } from './lib/errors.js';
 import { statistic, thresholdsOf } from './lib/facts.js';
-import { registerOptions } from './lib/load-flags.js';
-import { allOf, openLoadThresholds, reportOnly, series } from './lib/metrics.js';
-import { runOptions } from './lib/run.js';
-import { summaryOfOne } from './lib/summary.js';
+import { allOf, guarded, internal, openLoadThresholds, series } from './lib/metrics.js';
+import { summaryOfOne, timingOf } from './lib/results.js';
 import { cellOf } from './lib/text.js';
-import { salesUnderLoadOf } from './lib/verdicts.js';
+import { lackedOnlyVus, salesUnderLoadOf } from './lib/verdicts.js';
 
 const MAX_RATE = wholeNumber('MAX_RATE', 5000, 2, 1e5);
 const DURATION_S = seconds('DURATION', '2m');
 /** A purchase that takes longer is slow, and so many of them are a break. */
 const SLOW_MS = wholeNumber('SLOW_MS', 1000, 1, 60000);
 const SLOW_MAX = wholeNumber('SLOW_MAX', 50, 0, 1e6);
-const SHOP = makeShop({ rate: MAX_RATE });
-const ORDER = makeArrival();
+const SHOP = new Shop({ rate: MAX_RATE });
 
-const slowPurchases = new Counter('slow_purchases');
+const slowPurchases = internal(new Counter('slow_purchases'));
 
 // Peak throughput is the best of at most 60 time windows. A `busy` response is fast at any rate, so
 // only purchases that got the lock count.
-const served = new Counter('purchases_served');
+const served = internal(new Counter('purchases_served'));
 const WINDOW_S = Math.ceil(DURATION_S / 60);
 const WINDOWS = Array.from({ length: Math.ceil(DURATION_S / WINDOW_S) }, (_, window) => ({ window }));
 
@@ -40,8 +35,7 @@ const { http_req_failed: _, ...always } = openLoadThresholds;
 
 const breaks = (threshold) => [{ threshold, abortOnFail: true }];
 
-export const options = {
-  ...runOptions(SHOP.count),
+export const options = SHOP.options({
   scenarios: {
     arrivals: {
       executor: 'ramping-arrival-rate',
@@ -51,10 +45,9 @@ export const options = {
   },
   thresholds: {
     ...allOf(
-      reportOnly(),
       always,
-      SHOP.thresholds,
-      { purchase_latency: latencyLimits().map((it) => it.threshold) },
+      SHOP.salesThresholds(),
+      { purchase_latency: latencyLimits() ?? [] },
       ...WINDOWS.map((tags) => ({ [series('purchases_served', tags)]: ['count>=0'] })),
     ),
     exceptions: breaks('count==0'),
@@ -62,26 +55,26 @@ export const options = {
     checks: breaks('rate==1'),
     slow_purchases: breaks(`count<=${SLOW_MAX}`),
   },
-};
-registerOptions(options);
+});
 
 export function setup() {
   return SHOP.open();
 }
 
 export default guarded(function buy(sale) {
-  if (SHOP.schedule.skips(sale)) return;
+  const product = SHOP.nextProduct(sale);
+  if (!product) return;
   const rate = MAX_RATE * Math.min(1, elapsed() / DURATION_S);
   countRate(rate);
-  const { outcome, latency_ms: latency } = SHOP.buy(ORDER, sale);
-  slowPurchases.add(latency > SLOW_MS ? 1 : 0, ORDER.tags);
+  const { outcome, latency_ms: latency } = SHOP.buy(sale, product);
+  slowPurchases.add(latency > SLOW_MS ? 1 : 0, SHOP.order.tags);
   if (outcome === 'sold' || outcome === 'sold_out') {
     served.add(1, { window: Math.floor(elapsed() / WINDOW_S) });
   }
 });
 
 export function teardown(sale) {
-  SHOP.close(ORDER, sale);
+  SHOP.audit(sale);
 }
 
 export function handleSummary(data) {
@@ -92,18 +85,17 @@ export function handleSummary(data) {
   const judged = thresholdsOf(data.metrics);
   const why = ['dropped_iterations', 'checks', 'slow_purchases', 'exceptions']
     .filter((name) => judged.some(({ metric, ok }) => metric === name && !ok));
-  // What limits a ramp shows at its peak.
-  const load = SHOP.loadOf(data, counts.reduce((sum, count) => sum + count) / rate);
-  const bottleneck = bottleneckOf(data.metrics, { lock: LOCK, load });
+  const timing = timingOf(data, SHOP.loadOf(data.metrics));
+  const { bottleneck } = timing;
   const broke = judged.length === 0 || lackedOnlyVus(data.metrics, bottleneck) ? null : why.length > 0;
   const peak = `${cellOf(rate)} purchases/s (${cellOf(offered)}/s offered)`;
   const notes = broke ? ['This test is expected to end with a break. k6 checks every 2 s, so it may have begun earlier.'] : [];
   return summaryOfOne(data, {
     experiment: `breakpoint-test: up to ${MAX_RATE} purchases/s within ${DURATION_S} s, ` +
       `${SHOP.about}`,
-    ...SHOP.summary(data, DURATION_S, notes),
-    load,
-    facts: { broke, broke_by: why, reached_rate: rate, offered_rate: offered, lock_bound: bottleneck?.kind === 'lock' },
+    ...SHOP.results(data, DURATION_S, notes),
+    timing,
+    facts: { broke, broke_by: why, reached_rate: rate, offered_rate: offered, lock_bound: bottleneck?.cause === 'lock' },
     more: [
       [],
       ['peak throughput', `${cellOf(rate)}/s`, `purchases that got the lock, in the best ${WINDOW_S} s`],

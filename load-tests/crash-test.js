@@ -5,21 +5,17 @@ import { check } from 'k6';
 import exec from 'k6/execution';
 import { Counter, Trend } from 'k6/metrics';
 
-import {
-  crash, makeOrder, purchase, readAudit, readLedgers, reset,
-} from './lib/client.js';
+import { crash, purchase, readAudit, readTotals, reset } from './lib/client.js';
 import { milliseconds, wholeNumber, word } from './lib/config.js';
-import { guarded } from './lib/errors.js';
-import { countMissedRace, missedRaceThresholds } from './lib/evidence.js';
 import { factsOf, statistic } from './lib/facts.js';
-import { registerOptions } from './lib/load-flags.js';
 import {
-  allOf, countLedger, countPurchase, ledgerThresholds, openLoadThresholds, reportOnly, series,
+  allOf, countPurchase, guarded, internal, ledgerThresholds, openLoadThresholds, reportOnly, series,
 } from './lib/metrics.js';
-import { namesOf, uniqueProduct } from './lib/products.js';
-import { runOptions } from './lib/run.js';
+import { makeOrder } from './lib/parameters.js';
+import { auditProducts, missedRaceThresholds, namesOf, uniqueProduct } from './lib/products.js';
+import { summaryOfOne } from './lib/results.js';
+import { registerOptions, runOptions } from './lib/run.js';
 import { chosenLock, requireStrategy } from './lib/strategies.js';
-import { summaryOfOne } from './lib/summary.js';
 import { counted, ms } from './lib/text.js';
 import { salesUnderLoadOf } from './lib/verdicts.js';
 
@@ -37,8 +33,8 @@ const BEFORE_S = 1;
 const DURATION_S = BEFORE_S + Math.ceil(TTL_MS / 1000) + 2;
 
 /** From a crash to the next purchase that got the lock. */
-const recoveryTime = new Trend('recovery_time', true);
-const recoveries = new Counter('recoveries');
+const recoveryTime = internal(new Trend('recovery_time', true));
+const recoveries = internal(new Counter('recoveries'));
 
 const members = { lock_strategy: LOCK, ttl: `${TTL_MS}ms`, base: '10ms', max_retries: 1000 };
 const BUYERS = makeOrder(members);
@@ -77,15 +73,15 @@ export function setup() {
   requireStrategy(LOCK);
   const products = namesOf(uniqueProduct(), CRASHES);
   reset(products, STOCK, LOCK);
-  return products;
+  return { products, totals: readTotals([LOCK]) };
 }
 
-export default guarded(function buy(products) {
+export default guarded(function buy({ products }) {
   const product = products[exec.scenario.iterationInTest % CRASHES];
   countPurchase(BUYERS, purchase(BUYERS, product));
 });
 
-export const crashAndRecover = guarded((products) => {
+export const crashAndRecover = guarded(({ products }) => {
   const product = products[exec.scenario.iterationInTest];
   crash(CRASHING, product);
   const crashedAt = Date.now();
@@ -100,10 +96,8 @@ export const crashAndRecover = guarded((products) => {
   }
 });
 
-export function teardown(products) {
-  const ledgers = readLedgers(products, LOCK);
-  ledgers.forEach((ledger) => countLedger(ledger, BUYERS.tags));
-  countMissedRace(ledgers, LOCK);
+export function teardown({ products }) {
+  auditProducts(products, BUYERS.tags);
 }
 
 export function handleSummary(data) {

@@ -1,24 +1,20 @@
 // Pairs of buyers whose carts hold the same two products in opposite orders. With ORDER=given, each
 // takes its first lock and waits for the other's, until a lease ends. With ORDER=sorted, never.
 
-import exec from 'k6/execution';
 import { check } from 'k6';
+import exec from 'k6/execution';
 import { Counter } from 'k6/metrics';
 
-import { makeOrder, purchase, readLedgers, reset } from './lib/client.js';
+import { purchase, readTotals, reset } from './lib/client.js';
 import { milliseconds, oneOf, wholeNumber } from './lib/config.js';
-import { guarded } from './lib/errors.js';
-import { countCollision, countMissedRace, missedRaceThresholds, raceThresholds } from './lib/evidence.js';
 import { factsOf, statistic } from './lib/facts.js';
-import { registerOptions } from './lib/load-flags.js';
-import {
-  allOf, countLedger, countPurchase, ledgerThresholds, reportOnly,
-} from './lib/metrics.js';
-import { uniqueProduct } from './lib/products.js';
-import { runOptions } from './lib/run.js';
-import { startFor, waitFor } from './lib/start.js';
+import { allOf, countPurchase, guarded, internal, ledgerThresholds, reportOnly } from './lib/metrics.js';
+import { makeOrder } from './lib/parameters.js';
+import { auditProducts, countCollision, missedRaceThresholds, raceThresholds, uniqueProduct } from './lib/products.js';
+import { raceStart, waitFor } from './lib/race-load.js';
+import { summaryOfOne } from './lib/results.js';
+import { registerOptions, runOptions } from './lib/run.js';
 import { chosenLock, requireStrategy } from './lib/strategies.js';
-import { summaryOfOne } from './lib/summary.js';
 import { counted } from './lib/text.js';
 
 const LOCK = chosenLock();
@@ -30,7 +26,7 @@ const PAUSE_MS = 300;
 if (TTL_MS < 4 * PAUSE_MS) throw new Error(`TTL must be at least ${4 * PAUSE_MS}ms, not ${TTL_MS}ms`);
 
 /** Carts that waited for a held lock for as long as a lease lasts. */
-const deadlocks = new Counter('deadlocks');
+const deadlocks = internal(new Counter('deadlocks'));
 
 function makeCart(names, ttlMs) {
   const items = names.map((name) => ({ product_id: `{product}:${name}`, quantity: 1 }));
@@ -84,23 +80,22 @@ export function setup() {
   const product = uniqueProduct();
   reset(productsOf(product, 'a'), 2, LOCK);
   reset(productsOf(product, 'b'), 1, LOCK);
-  return { product, strategy: { name: LOCK, steps: strategy.steps }, startAt: startFor(2 * PAIRS) };
+  return { product, totals: readTotals([LOCK]), startAt: raceStart({ vus: 2 * PAIRS }) };
 }
 
-export default guarded(function buy({ product, strategy, startAt }) {
+export default guarded(function buy({ product, startAt }) {
   const buyer = exec.scenario.iterationInTest;
   const cart = CARTS[buyer % 2];
   waitFor(startAt);
   const receipt = purchase(cart, `${product}-${Math.floor(buyer / 2)}`);
   countPurchase(cart, receipt);
-  countCollision(receipt, strategy);
+  countCollision(receipt, LOCK);
   deadlocks.add(receipt.wait_ms >= TTL_MS && receipt.contended ? 1 : 0, cart.tags);
 });
 
 export function teardown({ product }) {
-  const [a, b] = ['a', 'b'].map((name) => readLedgers(productsOf(product, name), LOCK));
-  [...a, ...b].forEach((ledger) => countLedger(ledger, CARTS[0].tags));
-  countMissedRace([...a, ...b], LOCK);
+  const ledgers = auditProducts(['a', 'b'].flatMap((name) => productsOf(product, name)), CARTS[0].tags);
+  const [a, b] = [ledgers.slice(0, PAIRS), ledgers.slice(PAIRS)];
   a.forEach(({ stock }, pair) => {
     check(b[pair], { 'all or nothing': (other) => stock.sold === other.stock.sold });
   });

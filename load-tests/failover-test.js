@@ -8,20 +8,15 @@ import { sleep } from 'k6';
 import exec from 'k6/execution';
 import { Counter } from 'k6/metrics';
 
-import { isKept, isProductLost, makeOrder, purchase, readLedgers, reset } from './lib/client.js';
+import { isKept, isProductLost, purchase, readTotals, reset } from './lib/client.js';
 import { seconds, wholeNumber } from './lib/config.js';
-import { guarded } from './lib/errors.js';
-import { countMissedRace, missedRaceThresholds } from './lib/evidence.js';
 import { factsOf, statistic } from './lib/facts.js';
-import { registerOptions } from './lib/load-flags.js';
-import {
-  allOf, countLedger, countPurchase, countVu, everyVu, ledgerThresholds, reportOnly,
-} from './lib/metrics.js';
-import { readParameters } from './lib/parameters.js';
-import { uniqueProduct } from './lib/products.js';
-import { runOptions } from './lib/run.js';
+import { allOf, countPurchase, countVu, everyVu, guarded, internal, ledgerThresholds, reportOnly } from './lib/metrics.js';
+import { makeOrder, readParameters } from './lib/parameters.js';
+import { auditProducts, missedRaceThresholds, uniqueProduct } from './lib/products.js';
+import { summaryOfOne } from './lib/results.js';
+import { registerOptions, runOptions } from './lib/run.js';
 import { chosenLock, requireStrategy } from './lib/strategies.js';
-import { summaryOfOne } from './lib/summary.js';
 import { counted } from './lib/text.js';
 import { NO_RECOVERY, salesUnderLoadOf } from './lib/verdicts.js';
 
@@ -36,11 +31,11 @@ const ORDER = makeOrder({ lock_strategy: LOCK, ...readParameters({ retry: 'notif
 const AGAIN_S = 0.1;
 
 /** Sales that a buyer was told of, and that the server does not know any more. */
-const gone = new Counter('sales_gone');
+const gone = internal(new Counter('sales_gone'));
 /** How often a buyer could buy again after a server had been away. */
-const outages = new Counter('outages_survived');
+const outages = internal(new Counter('outages_survived'));
 /** 1 if the store lost the product itself, as a primary does that restarts empty. */
-const productsLost = new Counter('products_lost');
+const productsLost = internal(new Counter('products_lost'));
 
 export const options = {
   ...runOptions(1),
@@ -66,7 +61,7 @@ export function setup() {
   requireStrategy(LOCK);
   const product = uniqueProduct();
   reset([product], STOCK, LOCK);
-  return { product };
+  return { product, totals: readTotals([LOCK]) };
 }
 
 /** Buys until the time is over. Returns the ids of the orders, by the keys of their purchases. */
@@ -110,9 +105,7 @@ export function teardown({ product }) {
     productsLost.add(1);
     return;
   }
-  const ledgers = readLedgers([product], LOCK);
-  countLedger(ledgers[0], ORDER.tags);
-  countMissedRace(ledgers, LOCK);
+  auditProducts([product], ORDER.tags);
 }
 
 export function handleSummary(data) {

@@ -1,95 +1,71 @@
-// Capacity: purchases arrive at a given rate whether or not the earlier ones were answered. A
-// closed loop would slow down with a slow lock, and so hide its tail. k6's own flags, such as
-// `--vus 10 --duration 30s`, run that closed loop instead.
+// Capacity: purchases arrive at a given rate whether or not the earlier ones were answered (an open model).
+//
+//   k6 run -e RATE=1000 -e DURATION=1m high-load-test.js
+//   k6 run --vus 10 --duration 30s high-load-test.js    a closed loop, which hides the tail of a slow lock
 
-import { latencyLimits, makeArrival, makeShop } from './lib/arrivals.js';
-import { isSet, markUnused, seconds, wholeNumber } from './lib/config.js';
-import { guarded } from './lib/errors.js';
-import { factsOf } from './lib/facts.js';
-import { flagLoad, loadText, registerOptions } from './lib/load-flags.js';
-import { allOf, isDecided, openLoadThresholds, reportOnly } from './lib/metrics.js';
-import { runOptions } from './lib/run.js';
-import { IS_POISSON } from './lib/schedule.js';
-import { summaryOfOne } from './lib/summary.js';
-import { cellOf, ms } from './lib/text.js';
-import { Throughput } from './lib/throughput.js';
-import { salesUnderLoadOf } from './lib/verdicts.js';
+import http from 'k6/http';
 
+import { ConstantLoad, MIN_SOLD, latencyLimits } from './lib/capacity.js';
+import { BASE_URL, seconds, wholeNumber } from './lib/config.js';
+import { guarded } from './lib/metrics.js';
+import { chosenLock } from './lib/strategies.js';
+
+const LOCK = chosenLock(); // -e LOCK=…, or `safe`
 const RATE = wholeNumber('RATE', 500, 1, 1e5);
 const DURATION_S = seconds('DURATION', '30s');
-// Without retries, a correct lock turns some independent clients away, so the default asks only for half.
-const SHOP = makeShop({ rate: RATE, minSold: 0.5 });
-const ORDER = makeArrival();
 
-const DECIDED = new Throughput('responses');
-const SOLD = new Throughput('sales');
+// Variables such as PRODUCTS, DELAY, TTL and RETRY add to these settings, or replace them.
+const load = new ConstantLoad({ rate: RATE, durationS: DURATION_S, products: 100, purchase: { lock_strategy: LOCK } });
 
-export const options = {
-  ...runOptions(SHOP.count),
+// `load.options` adds the thresholds that fail a run in which nothing was bought, or a missing lock did no harm.
+export const options = load.options({
   scenarios: {
-    // The whole rate all along: slower times would make the percentiles look better than they are.
     arrivals: {
       executor: 'constant-arrival-rate',
-      rate: SHOP.schedule.iterationRate(RATE),
+      // A multiple of RATE: iterations are skipped at random, so that clients arrive independently.
+      rate: load.iterationRate,
       duration: `${DURATION_S}s`,
-      preAllocatedVUs: SHOP.schedule.vus,
+      preAllocatedVUs: load.vus,
     },
   },
-  thresholds: allOf(reportOnly(), openLoadThresholds, SHOP.thresholds, {
-    purchase_latency: latencyLimits({ 95: 500, 99: 1000 }).map((it) => it.threshold),
-  }),
-};
-registerOptions(options, { followsScenario: true, unless: IS_POISSON && isSet('ARRIVALS') && 'ARRIVALS=poisson' });
-
-/** The load that k6's flags have set, if any. */
-function closedLoop() {
-  const load = flagLoad();
-  if (load) markUnused('ARRIVALS', 'RATE', 'DURATION', 'VUS');
-  return load;
-}
-
-/** A load that counts iterations has no planned end: it lasts until its last response. */
-function planOf(load) {
-  if (!load) return { plannedS: DURATION_S, workS: SHOP.workS, isClosed: false };
-  return { plannedS: load.iterations ? 0 : load.durationS, workS: SHOP.workS, isClosed: true };
-}
-
-export function setup() {
-  const plan = planOf(closedLoop());
-  return { ...SHOP.open(), plan };
-}
-
-export default guarded(function buy(sale) {
-  if (SHOP.schedule.skips(sale)) return;
-  const { outcome } = SHOP.buy(ORDER, sale);
-  if (isDecided(outcome)) DECIDED.count(sale.plan);
-  if (outcome === 'sold') SOLD.count(sale.plan);
+  thresholds: {
+    checks: ['rate==1'],
+    http_req_failed: ['rate==0'],
+    dropped_iterations: ['count==0'],
+    purchase_latency: latencyLimits() ?? ['p(95)<500', 'p(99)<1000'], // P95_MS and P99_MS replace these
+    // Without retries, a correct lock turns some clients away, so the default asks only for half.
+    sold_share: [`rate>=${MIN_SOLD ?? 0.5}`],
+    // These come from the server's ledger, because lost updates hide an oversell from the stock.
+    units_sold: ['count>0'],
+    units_oversold: ['count==0'],
+    lost_updates: ['count==0'],
+    audits_ok: [`count==${load.products}`],
+  },
 });
 
-export function teardown(sale) {
-  SHOP.close(ORDER, sale);
+// POST /reset puts new products on sale.
+export function setup() {
+  return load.open();
 }
 
+// `guarded` fails the run on an exception, which k6 would only log.
+export default guarded((sale) => {
+  const product = load.nextProduct(sale);
+  if (!product) return;
+
+  const body = JSON.stringify({ product_id: product, ...load.purchase });
+  const response = http.post(`${BASE_URL}/purchase`, body, load.params());
+
+  // Checks that the purchase was decided, and feeds metrics such as `purchases` and `purchase_latency`.
+  load.count(sale, product, response);
+});
+
+// GET /audit says what was really sold, and whether the lock was put to the test.
+export function teardown(sale) {
+  load.audit(sale);
+}
+
+// The summary says where the time went, and also lists the checks and metrics that you add.
 export function handleSummary(data) {
-  const { decided, outcomes, latency_ms: latency } = factsOf(data.metrics);
-  const load = closedLoop();
-  const plan = planOf(load);
-  // The run may have been stopped.
-  plan.plannedS = Math.min(plan.plannedS, data.state.testRunDurationMs / 1000);
-  const perSecond = (throughput, responses) => Math.round(10 * throughput.perSecond(data.metrics, responses, plan)) / 10;
-  const soldRate = perSecond(SOLD, outcomes.sold);
-  const rate = Math.max(soldRate, perSecond(DECIDED, decided));
-  const percentiles = ['p50', 'p95', 'p99'].map((it) => `${it} ${cellOf(latency && ms(latency[it], ' ms'))}`);
-  const reached = `${rate} purchases/s${soldRate < rate ? ` (${soldRate}/s sold)` : ''}, ${percentiles.join(', ')}`;
-  const offered = load ? `${loadText(load)} in a closed loop` : `${RATE} purchases/s for ${DURATION_S} s`;
-  const loopNotes = load ? ['A closed loop slows down with the server, which hides tail latency. ' +
-    'For a constant arrival rate, use -e RATE=… -e DURATION=… instead of k6\'s flags.'] : [];
-  return summaryOfOne(data, {
-    experiment: `high-load-test: ${offered}, ${SHOP.about}`,
-    ...SHOP.summary(data, Math.max(plan.plannedS, DECIDED.lastS(data.metrics)), loopNotes),
-    facts: { reached_rate: rate, sold_rate: soldRate },
-    more: [[], ['throughput', `${rate}/s`, `${load ? '' : `of ${RATE}/s offered${IS_POISSON ? ' on average' : ''}; `}${soldRate}/s sold`]],
-    passed: () => `${reached}; ${salesUnderLoadOf(data.metrics)}`,
-    failed: (reasons) => `${reasons}; reached ${reached}`,
-  });
+  return load.summary(data);
 }

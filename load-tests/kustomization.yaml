@@ -29,45 +29,30 @@ configMapGenerator:
   - name: load-tests-lib
     files:
       - lib/arrivals.js
-      - lib/bottleneck.js
+      - lib/capacity.js
       - lib/client.js
-      - lib/columns.js
+      - lib/comparison.js
       - lib/config.js
       - lib/endpoint-verdict.js
       - lib/endpoint.js
-      - lib/errors.js
-      - lib/evidence.js
       - lib/exchange.js
       - lib/facts.js
-      - lib/herd.js
       - lib/html.js
       - lib/junit.js
-      - lib/load-flags.js
       - lib/metrics.js
-      - lib/min-sold.js
-      - lib/mistakes.js
       - lib/parameters.js
-      - lib/paths.js
       - lib/placeholders.js
-      - lib/policies.js
       - lib/products.js
       - lib/race-load.js
-      - lib/race-summary.js
-      - lib/race-work.js
+      - lib/race.js
       - lib/response-bodies.js
+      - lib/results.js
       - lib/run.js
       - lib/sale-rule.js
       - lib/sales-count.js
-      - lib/schedule.js
-      - lib/server-waits.js
-      - lib/settings.js
-      - lib/start.js
       - lib/strategies.js
       - lib/summary.js
       - lib/text.js
-      - lib/throughput.js
-      - lib/untested.js
       - lib/users-file.js
       - lib/variable-names.js
       - lib/verdicts.js
-      - lib/winner.js

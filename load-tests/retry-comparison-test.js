@@ -10,29 +10,21 @@
 import exec from 'k6/execution';
 import { Counter } from 'k6/metrics';
 
-import { makeOrder, purchase, readLedgers, reset } from './lib/client.js';
+import { purchase, readTotals, reset } from './lib/client.js';
+import { LEAST_RATE, column, herdOf, inTurn, joinHerd, summaryOfMany, winnerOf } from './lib/comparison.js';
 import { seconds, someOf, wholeNumber } from './lib/config.js';
-import * as column from './lib/columns.js';
-import { guarded } from './lib/errors.js';
-import { countMissedRace, missedRaceThresholds } from './lib/evidence.js';
 import { statistic } from './lib/facts.js';
-import { LEAST_RATE, herdOf, inTurn, joinHerd } from './lib/herd.js';
-import { registerOptions } from './lib/load-flags.js';
 import {
-  allOf, countLedger, countPurchase, ledgerThresholds, openLoadThresholds, reportOnly, series,
+  allOf, countPurchase, guarded, internal, ledgerThresholds, openLoadThresholds, reportOnly, series,
 } from './lib/metrics.js';
-import { readParameters } from './lib/parameters.js';
-import { POLICIES as ALL, SHARED_LEASES } from './lib/policies.js';
-import { uniqueProduct } from './lib/products.js';
-import { runOptions } from './lib/run.js';
-import { millisecondsOf } from './lib/settings.js';
+import { RETRY_POLICIES, SHARED_LEASES, makeOrder, millisecondsOf, readParameters } from './lib/parameters.js';
+import { auditProducts, missedRaceThresholds, uniqueProduct } from './lib/products.js';
+import { registerOptions, runOptions } from './lib/run.js';
 import { chosenLock, requireStrategy } from './lib/strategies.js';
-import { summaryOfMany } from './lib/summary.js';
 import { cellOf, counted } from './lib/text.js';
-import { winnerOf } from './lib/winner.js';
 
 const LOCK = chosenLock();
-const POLICIES = someOf('POLICIES', ALL) || ALL;
+const POLICIES = someOf('POLICIES', RETRY_POLICIES) || RETRY_POLICIES;
 const RATE = wholeNumber('RATE', 20, LEAST_RATE, 10000);
 const DURATION_S = seconds('DURATION', '10s');
 const PARAMETERS = readParameters(
@@ -46,8 +38,8 @@ const HERD = herdOf(RATE);
 const IDEAL_FAIRNESS = 3 * (HERD - 1) / (2 * (2 * HERD - 1));
 
 /** In milliseconds, and in square ones: together they give Jain's index. */
-const waitSum = new Counter('wait_sum');
-const waitSquares = new Counter('wait_squares');
+const waitSum = internal(new Counter('wait_sum'));
+const waitSquares = internal(new Counter('wait_squares'));
 
 const ORDERS = {};
 POLICIES.forEach((retry) => {
@@ -76,7 +68,7 @@ export function setup() {
   requireStrategy(LOCK);
   const product = uniqueProduct();
   reset(POLICIES.map((retry) => `${product}-${retry}`), STOCK, LOCK);
-  return { product };
+  return { product, totals: readTotals([LOCK]) };
 }
 
 export default guarded(function buy({ product }) {
@@ -91,9 +83,7 @@ export default guarded(function buy({ product }) {
 });
 
 export function teardown({ product }) {
-  const ledgers = readLedgers(POLICIES.map((retry) => `${product}-${retry}`), LOCK);
-  POLICIES.forEach((retry, i) => countLedger(ledgers[i], ORDERS[retry].tags));
-  countMissedRace(ledgers, LOCK);
+  POLICIES.forEach((retry) => auditProducts([`${product}-${retry}`], ORDERS[retry].tags));
 }
 
 /** Null where nobody waits, or nobody came. */

@@ -2,10 +2,9 @@
 
 import { reset } from './lib/client.js';
 import { PRODUCT, wholeNumber } from './lib/config.js';
-import { registerOptions } from './lib/load-flags.js';
 import { reportOnly } from './lib/metrics.js';
 import { commonNames } from './lib/products.js';
-import { ONCE, runOptions } from './lib/run.js';
+import { ONCE, registerOptions, runOptions } from './lib/run.js';
 import { chosenLock, requireStrategy } from './lib/strategies.js';
 
 const LOCK = chosenLock();

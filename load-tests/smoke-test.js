@@ -2,19 +2,14 @@
 
 import { check } from 'k6';
 
-import { makeOrder, purchase, readLedgers, reset } from './lib/client.js';
+import { purchase, reset } from './lib/client.js';
+import { column, summaryOfMany } from './lib/comparison.js';
 import { wholeNumber } from './lib/config.js';
-import * as column from './lib/columns.js';
-import { guarded } from './lib/errors.js';
-import { registerOptions } from './lib/load-flags.js';
-import {
-  allOf, countJudged, countLedger, countPurchase, reportOnly, series,
-} from './lib/metrics.js';
-import { readParameters } from './lib/parameters.js';
-import { uniqueProduct } from './lib/products.js';
-import { runOptions } from './lib/run.js';
+import { allOf, countJudged, countPurchase, guarded, reportOnly, series } from './lib/metrics.js';
+import { makeOrder, readParameters } from './lib/parameters.js';
+import { auditProducts, uniqueProduct } from './lib/products.js';
+import { registerOptions, runOptions } from './lib/run.js';
 import { chosenLocks, requireStrategies, skippedOf } from './lib/strategies.js';
-import { summaryOfMany } from './lib/summary.js';
 import { counted } from './lib/text.js';
 
 const LOCKS = chosenLocks();
@@ -54,8 +49,7 @@ export default guarded(function buyOneOfEach({ strategies, product }) {
     const order = ORDERS[lock];
     const receipt = purchase(order, its);
     countPurchase(order, receipt);
-    const [ledger] = readLedgers([its], lock);
-    countLedger(ledger, order.tags);
+    const [ledger] = auditProducts([its], order.tags);
     check(receipt, {
       'unit was sold': ({ outcome }) => outcome === 'sold',
       'ledger has it': () => ledger.stock.sold === 1 && ledger.audit.ok,

@@ -5,16 +5,13 @@ import { check, sleep } from 'k6';
 import exec from 'k6/execution';
 import { Counter, Gauge } from 'k6/metrics';
 
-import { LOCK, elapsed, latencyLimits, makeArrival, makeShop } from './lib/arrivals.js';
+import { Shop, elapsed, latencyLimits } from './lib/arrivals.js';
 import { connect, readAudit, readMetrics } from './lib/client.js';
 import { seconds, wholeNumber } from './lib/config.js';
-import { guarded } from './lib/errors.js';
 import { statistic } from './lib/facts.js';
-import { registerOptions } from './lib/load-flags.js';
-import { allOf, openLoadThresholds, reportOnly } from './lib/metrics.js';
+import { allOf, guarded, internal, openLoadThresholds } from './lib/metrics.js';
 import { requireOneMachine } from './lib/products.js';
-import { runOptions } from './lib/run.js';
-import { summaryOfOne } from './lib/summary.js';
+import { summaryOfOne } from './lib/results.js';
 import { salesUnderLoadOf } from './lib/verdicts.js';
 
 const RATE = wholeNumber('RATE', 100, 1, 1e5);
@@ -26,8 +23,7 @@ const LOOK_EVERY_S = Math.max(1, Math.floor(DURATION_S / 100));
 const MB = 1024 * 1024;
 // So few products that their histories are full after the first third. In a long time there is a
 // second in which nothing moves.
-const SHOP = makeShop({ rate: RATE, products: 10, overheadS: 1 });
-const ORDER = makeArrival();
+const SHOP = new Shop({ rate: RATE, products: 10, overheadS: 1 });
 
 /**
  * Growth is from the highest value of the first third, in which buffers fill up and histories become
@@ -36,21 +32,20 @@ const ORDER = makeArrival();
 const WATCHED = [
   {
     series: 'process_resident_memory_bytes',
-    now: new Gauge('server_resident_memory_bytes'),
-    growth: new Gauge('server_memory_growth_bytes'),
-    compared: new Counter('server_memory_compared'),
+    now: internal(new Gauge('server_resident_memory_bytes')),
+    growth: internal(new Gauge('server_memory_growth_bytes')),
+    compared: internal(new Counter('server_memory_compared')),
   },
   {
     series: 'process_open_fds',
-    now: new Gauge('server_open_fds'),
-    growth: new Gauge('server_open_fds_growth'),
-    compared: new Counter('server_open_fds_compared'),
+    now: internal(new Gauge('server_open_fds')),
+    growth: internal(new Gauge('server_open_fds_growth')),
+    compared: internal(new Counter('server_open_fds_compared')),
   },
 ];
 const highest = {};
 
-export const options = {
-  ...runOptions(SHOP.count),
+export const options = SHOP.options({
   scenarios: {
     arrivals: {
       executor: 'constant-arrival-rate',
@@ -62,15 +57,14 @@ export const options = {
       executor: 'constant-vus', vus: 1, duration: `${DURATION_S}s`, exec: 'watch',
     },
   },
-  thresholds: allOf(reportOnly(), openLoadThresholds, SHOP.thresholds, {
-    purchase_latency: latencyLimits().map((it) => it.threshold),
+  thresholds: allOf(openLoadThresholds, SHOP.salesThresholds(), {
+    purchase_latency: latencyLimits() ?? [],
     server_memory_compared: ['count>0'],
     server_open_fds_compared: ['count>0'],
     server_memory_growth_bytes: [`value<${GROWTH_MB * MB}`],
     server_open_fds_growth: [`value<${GROWTH_FDS}`],
   }),
-};
-registerOptions(options);
+});
 
 export function setup() {
   requireOneMachine(); // another one would have nobody who watches
@@ -84,7 +78,8 @@ export function setup() {
 }
 
 export default guarded(function buy(sale) {
-  if (!SHOP.schedule.skips(sale)) SHOP.buy(ORDER, sale);
+  const product = SHOP.nextProduct(sale);
+  if (product) SHOP.buy(sale, product);
   // A VU that connected only for a late first purchase would look like a leak of open files.
   else if (exec.vu.iterationInScenario === 0) connect();
 });
@@ -103,12 +98,12 @@ export const watch = guarded(({ names }) => {
     }
   });
   const product = names[exec.scenario.iterationInTest % names.length];
-  check(readAudit(product, LOCK), { 'ledger is exact all along': ({ ok }) => ok });
+  check(readAudit(product, SHOP.lock), { 'ledger is exact all along': ({ ok }) => ok });
   sleep(LOOK_EVERY_S);
 });
 
 export function teardown(sale) {
-  SHOP.close(ORDER, sale);
+  SHOP.audit(sale);
 }
 
 export function handleSummary(data) {
@@ -123,7 +118,7 @@ export function handleSummary(data) {
   const mb = (bytes) => (bytes === null ? null : `${(bytes / MB).toFixed(1)} MB`);
   return summaryOfOne(data, {
     experiment: `soak-test: ${RATE} purchases/s for ${DURATION_S} s, ${SHOP.about}`,
-    ...SHOP.summary(data, DURATION_S),
+    ...SHOP.results(data, DURATION_S),
     facts,
     passed: () => `memory and open files stayed within their limits; ${salesUnderLoadOf(data.metrics)}`,
     more: [

@@ -1,14 +1,11 @@
 // A steady load, a sudden multiple of it, and the steady load again. During the spike the server may
 // refuse what it cannot take; it must get everything right, and be quick again afterwards.
 
-import { LOCK, countRate, elapsed, latencyLimits, makeArrival, makeShop } from './lib/arrivals.js';
+import { Shop, countRate, elapsed, latencyLimits } from './lib/arrivals.js';
+import { column, summaryOfMany } from './lib/comparison.js';
 import { seconds, wholeNumber } from './lib/config.js';
-import * as column from './lib/columns.js';
-import { guarded } from './lib/errors.js';
-import { registerOptions } from './lib/load-flags.js';
-import { allOf, openLoadThresholds, reportOnly, series } from './lib/metrics.js';
-import { runOptions } from './lib/run.js';
-import { summaryOfMany } from './lib/summary.js';
+import { allOf, guarded, openLoadThresholds, reportOnly, series } from './lib/metrics.js';
+import { makeOrder } from './lib/parameters.js';
 import { salesUnderLoadOf } from './lib/verdicts.js';
 
 const RATE = wholeNumber('RATE', 50, 1, 1e5);
@@ -16,14 +13,14 @@ const SPIKE_RATE = wholeNumber('SPIKE_RATE', 500, 1, 1e5);
 if (SPIKE_RATE <= RATE) throw new Error(`SPIKE_RATE must be above RATE, not ${SPIKE_RATE} with ${RATE}`);
 /** Of each of the three. */
 const DURATION_S = seconds('DURATION', '10s');
-const LIMITS = latencyLimits({ 95: 500 });
+const LIMITS = latencyLimits() ?? ['p(95)<500'];
 const EDGE_S = 1;
 
-const SHOP = makeShop({ rate: SPIKE_RATE });
+const SHOP = new Shop({ rate: SPIKE_RATE });
 const [STEADY, PEAK] = [RATE, SPIKE_RATE].map((rate) => SHOP.schedule.iterationRate(rate));
 const PHASES = ['before', 'spike', 'after'];
 const ORDERS = {};
-PHASES.forEach((phase) => { ORDERS[phase] = makeArrival({ phase }); });
+PHASES.forEach((phase) => { ORDERS[phase] = makeOrder(SHOP.purchase, { phase }); });
 
 function phaseAt(time) {
   if (time < DURATION_S) return 'before';
@@ -32,8 +29,7 @@ function phaseAt(time) {
 
 const { checks, http_req_failed: failed, ...always } = openLoadThresholds;
 
-export const options = {
-  ...runOptions(SHOP.count),
+export const options = SHOP.options({
   scenarios: {
     arrivals: {
       executor: 'ramping-arrival-rate',
@@ -49,51 +45,50 @@ export const options = {
     },
   },
   thresholds: allOf(
-    reportOnly(),
     ...PHASES.map((phase) => reportOnly({ phase })),
     ...PHASES.map((phase) => ({ [series('purchases', { phase })]: ['count>0'] })),
     always,
-    SHOP.thresholds,
+    SHOP.salesThresholds(),
     ...['before', 'after'].map((phase) => ({
       [series('checks', { phase })]: checks,
       [series('http_req_failed', { phase })]: failed,
-      [series('purchase_latency', { phase })]: LIMITS.map((it) => it.threshold),
+      [series('purchase_latency', { phase })]: LIMITS,
     })),
     // Refused is not failed.
     ...['unavailable', 'error'].map((outcome) => ({
       [series('purchases', { outcome })]: ['count==0'],
     })),
   ),
-};
-registerOptions(options);
+});
 
 export function setup() {
   return SHOP.open();
 }
 
 export default guarded(function buy(sale) {
-  if (SHOP.schedule.skips(sale)) return;
+  const product = SHOP.nextProduct(sale);
+  if (!product) return;
   const phase = phaseAt(elapsed());
   countRate(phase === 'spike' ? SPIKE_RATE : RATE);
-  SHOP.buy(ORDERS[phase], sale);
+  SHOP.buy(sale, product, ORDERS[phase]);
 });
 
 export function teardown(sale) {
-  SHOP.close(makeArrival(), sale);
+  SHOP.audit(sale);
 }
 
 export function handleSummary(data) {
   return summaryOfMany(data, {
     experiment: `spike-test: ${RATE} purchases/s, ${SPIKE_RATE} for ${DURATION_S} s, ${RATE} again, ` +
-      `${SHOP.about}, lock=${LOCK}`,
+      `${SHOP.about}, lock=${SHOP.lock}`,
     tag: 'phase',
     values: PHASES,
     columns: [
       column.purchases, column.sold, column.busy, ['shed', (row) => row.outcomes.shed],
       column.other, column.contention, column.retries, ...column.latencies,
     ],
-    ...SHOP.summary(data, 3 * DURATION_S + 2 * EDGE_S),
-    passed: () => `${LIMITS.map((it) => `p${it.percentile} was under ${it.limitMs} ms`).join(' and ')} ` +
+    ...SHOP.results(data, 3 * DURATION_S + 2 * EDGE_S),
+    passed: () => `${LIMITS.map((it) => it.replace(/\((\d+)\)<(\d+)/, '$1 was under $2 ms')).join(' and ')} ` +
       `before and after the spike; ${salesUnderLoadOf(data.metrics)}`,
   });
 }

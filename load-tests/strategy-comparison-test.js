@@ -3,27 +3,18 @@
 
 import exec from 'k6/execution';
 
-import { makeOrder, purchase, readLedgers, reset } from './lib/client.js';
+import { purchase, readTotals, reset } from './lib/client.js';
+import { LEAST_RATE, column, herdOf, inTurn, joinHerd, summaryOfMany, winnerOf } from './lib/comparison.js';
 import { seconds, wholeNumber } from './lib/config.js';
-import * as column from './lib/columns.js';
-import { guarded } from './lib/errors.js';
-import { countMissedRace, missedRaceThresholds } from './lib/evidence.js';
 import { statistic } from './lib/facts.js';
-import { LEAST_RATE, herdOf, inTurn, joinHerd } from './lib/herd.js';
-import { registerOptions } from './lib/load-flags.js';
 import {
-  allOf, countJudged, countLedger, countPromise, countPurchase, openLoadThresholds, reportOnly,
-  series,
+  allOf, countJudged, countPromise, countPurchase, guarded, openLoadThresholds, reportOnly, series,
 } from './lib/metrics.js';
-import { readParameters } from './lib/parameters.js';
-import { SHARED_LEASES } from './lib/policies.js';
-import { uniqueProduct } from './lib/products.js';
-import { runOptions } from './lib/run.js';
-import { millisecondsOf } from './lib/settings.js';
-import { chosenLocks, promisesExact, requireStrategies, skippedOf } from './lib/strategies.js';
-import { summaryOfMany } from './lib/summary.js';
+import { SHARED_LEASES, makeOrder, millisecondsOf, readParameters } from './lib/parameters.js';
+import { auditProducts, missedRaceThresholds, uniqueProduct } from './lib/products.js';
+import { registerOptions, runOptions } from './lib/run.js';
+import { chosenLocks, requireStrategies, skippedOf } from './lib/strategies.js';
 import { counted } from './lib/text.js';
-import { winnerOf } from './lib/winner.js';
 
 const LOCKS = chosenLocks();
 const RATE = wholeNumber('RATE', 40, LEAST_RATE, 10000);
@@ -58,6 +49,8 @@ export const options = {
     // So that the summary can name those that had no turn. They sold nothing, which `promise_kept`
     // finds fault with.
     ...LOCKS.map((lock) => ({ [series('iterations', { lock })]: ['count>=0'] })),
+    // And the one that fell behind.
+    ...LOCKS.map((lock) => ({ [series('dropped_iterations', { scenario: lock })]: ['count>=0'] })),
   ),
 };
 registerOptions(options);
@@ -65,10 +58,9 @@ registerOptions(options);
 export function setup() {
   const strategies = requireStrategies(LOCKS);
   const product = uniqueProduct();
-  strategies.filter((it) => it.available).forEach(({ name }) => {
-    reset([`${product}-${name}`], STOCK, name);
-  });
-  return { strategies, product };
+  const available = strategies.filter((it) => it.available).map((it) => it.name);
+  available.forEach((name) => reset([`${product}-${name}`], STOCK, name));
+  return { strategies, product, totals: readTotals(available) };
 }
 
 export default guarded(function buy({ strategies, product }) {
@@ -81,10 +73,8 @@ export default guarded(function buy({ strategies, product }) {
 export function teardown({ strategies, product }) {
   strategies.filter((it) => it.available).forEach((strategy) => {
     const tags = { lock: strategy.name };
-    const [{ stock, audit }] = readLedgers([`${product}-${strategy.name}`], strategy.name);
-    const mustBeExact = promisesExact(strategy, { workOutlastsTtl: DELAY_MS >= TTL_MS });
-    countLedger({ stock, audit }, tags, mustBeExact);
-    countMissedRace([{ audit }], strategy.name);
+    const mustBeExact = isGuaranteed(strategy);
+    const [{ stock, audit }] = auditProducts([`${product}-${strategy.name}`], ORDERS[strategy.name].tags, mustBeExact);
     const exact = audit.ok && stock.oversold === 0 && stock.lost_updates === 0;
     // What sold nothing has not shown that it is exact.
     countPromise(stock.sold > 0 && (exact || !mustBeExact), tags);
@@ -92,7 +82,7 @@ export function teardown({ strategies, product }) {
   countJudged();
 }
 
-const isGuaranteed = (row) => promisesExact(row, { workOutlastsTtl: DELAY_MS >= TTL_MS });
+const isGuaranteed = (strategy) => (DELAY_MS >= TTL_MS ? strategy.correct_after_ttl : strategy.correct);
 
 /** Strategies without a guarantee may fail their audit in a run that passes. */
 function passed(rows) {

@@ -6,19 +6,14 @@ import { check } from 'k6';
 import exec from 'k6/execution';
 import { Counter } from 'k6/metrics';
 
-import { makeOrder, purchase, readLedgers, reset } from './lib/client.js';
+import { purchase, reset } from './lib/client.js';
+import { column, summaryOfMany } from './lib/comparison.js';
 import { milliseconds, wholeNumber } from './lib/config.js';
-import * as column from './lib/columns.js';
-import { guarded } from './lib/errors.js';
-import { countCollision, countMissedRace, countRace, missedRaceThresholds, raceThresholds } from './lib/evidence.js';
-import { registerOptions } from './lib/load-flags.js';
-import {
-  allOf, countLedger, countPurchase, ledgerThresholds, reportOnly, series,
-} from './lib/metrics.js';
-import { uniqueProduct } from './lib/products.js';
-import { runOptions } from './lib/run.js';
+import { allOf, countPurchase, guarded, internal, ledgerThresholds, reportOnly, series } from './lib/metrics.js';
+import { makeOrder } from './lib/parameters.js';
+import { auditProducts, countCollision, missedRaceThresholds, raceThresholds, uniqueProduct } from './lib/products.js';
+import { registerOptions, runOptions } from './lib/run.js';
 import { chosenLocks, isAdded, requireStrategy } from './lib/strategies.js';
-import { summaryOfMany } from './lib/summary.js';
 import { counted } from './lib/text.js';
 
 const LOCKS = chosenLocks(['fenced', 'watchdog']);
@@ -36,7 +31,7 @@ if (DELAY_MS < 2 * TTL_MS) {
 }
 
 /** Purchases that put the expiry of an added strategy to the test. Only setup learns what that takes. */
-const expiryTested = new Counter('expiry_tested');
+const expiryTested = internal(new Counter('expiry_tested'));
 
 const ORDERS = {};
 LOCKS.forEach((lock) => {
@@ -96,11 +91,11 @@ export function setup() {
 }
 
 /**
- * @param {{name: string, expected: string, renews_leases: boolean, steps: string[]}} strategy
+ * @param {{name: string, guarantee: string, renews_leases: boolean, steps: string[]}} strategy
  * @param {{outcome: string, ttl_violated?: boolean}} receipt
  */
-function countExpiry({ name: lock, expected, renews_leases: isRenewed, steps }, receipt) {
-  const outlastsTtl = isRenewed || !steps.includes('acquire') || expected.startsWith('exact on 1 server');
+function countExpiry({ name: lock, guarantee, renews_leases: isRenewed, steps }, receipt) {
+  const outlastsTtl = isRenewed || !steps.includes('acquire') || guarantee === 'exact_on_one_server';
   if (outlastsTtl) check(receipt, { 'lease outlasted the work': (it) => !it.ttl_violated }, { lock });
   const hasExpired = steps.includes('raise-bar') ? receipt.outcome === 'fenced' : receipt.ttl_violated;
   expiryTested.add(outlastsTtl || hasExpired ? 1 : 0, { lock });
@@ -110,17 +105,12 @@ export default guarded(function buy({ product, strategies }) {
   const lock = exec.scenario.name;
   const receipt = purchase(ORDERS[lock], `${product}-${lock}`);
   countPurchase(ORDERS[lock], receipt);
-  countCollision(receipt, strategies[lock]);
+  countCollision(receipt, lock);
   if (isAdded(lock)) countExpiry(strategies[lock], receipt);
 });
 
-export function teardown({ product, strategies }) {
-  LOCKS.forEach((lock) => {
-    const ledgers = readLedgers([`${product}-${lock}`], lock);
-    countLedger(ledgers[0], ORDERS[lock].tags);
-    countMissedRace(ledgers, lock);
-    countRace(`${product}-${lock}`, strategies[lock], ORDERS[lock].tags.retry);
-  });
+export function teardown({ product }) {
+  LOCKS.forEach((lock) => auditProducts([`${product}-${lock}`], ORDERS[lock].tags));
 }
 
 /** What kept one strategy's stock correct. */

@@ -6,18 +6,14 @@ import { sleep } from 'k6';
 import exec from 'k6/execution';
 import { Counter, Gauge } from 'k6/metrics';
 
-import {
-  answerRows, doubtOf, failureOf, notesOf, oversoldOf, passOf, soldOf,
-} from './lib/endpoint-verdict.js';
+import { answerRows, doubtOf, failureOf, notesOf, oversoldOf, passOf, soldOf } from './lib/endpoint-verdict.js';
 import {
   IS_RESENDABLE, REQUEST_METHOD, SHOWN_ENDPOINT, STOCK, VUS, headerProblem, prepare, sharingOf, warmUp,
 } from './lib/endpoint.js';
-import { abort, guarded } from './lib/errors.js';
-import { statistic } from './lib/facts.js';
-import { registerOptions } from './lib/load-flags.js';
-import { allOf, countVu, everyVu, series } from './lib/metrics.js';
-import { bodiesOf, bodyLines, recordBody } from './lib/response-bodies.js';
-import { TREND_STATS, requireOwnOptions } from './lib/run.js';
+import { checksOf, statistic } from './lib/facts.js';
+import { abort, allOf, countVu, everyVu, guarded, internal, series } from './lib/metrics.js';
+import { bodiesOf, bodyLines, isBody, recordBody } from './lib/response-bodies.js';
+import { TREND_STATS, registerOptions, requireOwnOptions } from './lib/run.js';
 import { ANSWERS, COMPETING, OUTCOMES, answerOf, outcomeOf } from './lib/sale-rule.js';
 import { HAS_COUNT, awaitSales, longestWaitMs, readCount } from './lib/sales-count.js';
 import { summary } from './lib/summary.js';
@@ -26,17 +22,17 @@ import { counted, ms } from './lib/text.js';
 /** Time for all VUs to connect. */
 const LEAD_MS = 1000 + 5 * VUS;
 
-const purchases = new Counter('purchases');
-const responses = new Counter('responses');
-const competed = new Counter('competed');
+const purchases = internal(new Counter('purchases'));
+const responses = internal(new Counter('responses'));
+const competed = internal(new Counter('competed'));
 /** A repeated idempotency key gets a stored response, and a locked session waits for its turn. */
-const distinctKeys = new Gauge('distinct_keys');
-const distinctSessions = new Gauge('distinct_sessions');
-const startDelay = new Gauge('start_delay', true);
-const reconnects = new Counter('reconnects');
-const countedSales = new Gauge('counted_sales');
-const countStatus = new Gauge('count_status');
-const countReads = new Counter('count_reads');
+const distinctKeys = internal(new Gauge('distinct_keys'));
+const distinctSessions = internal(new Gauge('distinct_sessions'));
+const startDelay = internal(new Gauge('start_delay', true));
+const reconnects = internal(new Counter('reconnects'));
+const countedSales = internal(new Gauge('counted_sales'));
+const countStatus = internal(new Gauge('count_status'));
+const countReads = internal(new Counter('count_reads'));
 
 const withOutcome = (outcome) => series('purchases', { outcome });
 const withAnswer = (answer) => series('responses', { answer });
@@ -169,7 +165,7 @@ export function handleSummary(data) {
   const bodies = bodiesOf(data);
   return summary(data, {
     experiment: `your-endpoint-test: ${counted(VUS, `concurrent ${REQUEST_METHOD} request`)}`,
-    endpoint: SHOWN_ENDPOINT,
+    url: SHOWN_ENDPOINT,
     facts: {
       purchases: count('purchases'),
       stock: STOCK,
@@ -196,6 +192,7 @@ export function handleSummary(data) {
       ],
     },
     notes: [...bodyLines(bodies), ...notesOf(race)],
+    checks: checksOf(data.root_group).filter((it) => !isBody(it)),
     abortCause: problem,
     passed: () => passOf(race),
     untested: '; the lock was not tested unless the requests overlapped inside your service',

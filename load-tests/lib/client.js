@@ -1,13 +1,11 @@
-// The server's HTTP contract: the only file that names its routes and fields.
+// The server's HTTP contract: its routes and fields. Two scripts send their purchases themselves, to show them.
 
 import { sleep } from 'k6';
 import http from 'k6/http';
 
-import { ADMIN_TOKEN, BASE_URL, SHOWN_URL, isSet, withoutPassword } from './config.js';
-import { abort } from './errors.js';
-import { productPath } from './paths.js';
+import { ADMIN_TOKEN, BASE_URL, SHOWN_URL, withoutPassword } from './config.js';
+import { abort } from './metrics.js';
 import { runId } from './run.js';
-import { recordSettings } from './settings.js';
 
 // Losing the race is a 200 like winning it, so whatever else comes back is a real failure and
 // belongs into http_req_failed.
@@ -92,13 +90,38 @@ export function tryMetrics() {
  * @returns {{name: string, baseline_ms: number, last_spike: ?{latency_ms: number, ends_in_ms: number}}[]}
  */
 export function tryAddedLatency() {
-  // A server that hangs must not hold back the summary.
-  const how = { ...params('latency'), responseCallback: null, timeout: '5s' };
-  const { status, body } = http.get(`${BASE_URL}/latency`, how);
+  return tryJson('latency')?.backends ?? [];
+}
+
+/**
+ * For setup, which returns them as `totals`: where each strategy's purchases have spent their time so far.
+ * @param {string[]} locks
+ * @returns {Record<string, string | undefined>}
+ */
+export function readTotals(locks) {
+  return Object.fromEntries(locks.map((lock) => [lock, tryJson('bottleneck', { lock })?.totals]));
+}
+
+/**
+ * Where the time has gone since `readTotals`, and what limited the purchases.
+ * @param {string} lock
+ * @param {string} since
+ * @param {Record<string, number | boolean | undefined>} load What only k6 knows.
+ * @returns {?object}
+ */
+export function tryBottleneck(lock, since, load) {
+  return tryJson('bottleneck', { lock, since, generator: 'k6', ...load });
+}
+
+/** The reply of a route that a run can do without, or null. A server that hangs must not hold back the summary. */
+function tryJson(name, parameters = {}) {
+  const given = Object.entries(parameters).filter(([, value]) => value !== undefined);
+  const query = given.map(([key, value], i) => `${i === 0 ? '?' : '&'}${key}=${encodeURIComponent(value)}`).join('');
+  const { status, body } = http.get(`${BASE_URL}/${name}${query}`, { ...params(name), responseCallback: null, timeout: '5s' });
   try {
-    return (status === 200 && JSON.parse(body).backends) || [];
+    return status === 200 ? JSON.parse(body) : null;
   } catch {
-    return [];
+    return null;
   }
 }
 
@@ -139,44 +162,29 @@ function markUsed(response) {
 }
 
 /**
- * What is bought over and over: the members of the request, where undefined ones are not sent and
- * `{product}` stands for the product. Its tags are those of all its samples. A summary states the
- * settings of the orders that init code or `handleSummary` makes.
- */
-export function makeOrder(members, tags = {}) {
-  // A pass would seem to vouch for a mistake that no purchase made.
-  if (isSet('MISTAKE') && !members.mistake) throw new Error('only oversell-test.js makes a MISTAKE: run that script, or unset MISTAKE');
-  recordSettings(members);
-  // Serialised once, since that would cost the load generator a tenth of its speed.
-  const body = JSON.stringify({ product_id: members.items ? undefined : '{product}', ...members });
-  const { lock_strategy: lock, retry = 'none', mistake } = members;
-  return { body, tags: { lock, retry, ...(mistake ? { mistake } : {}), ...tags } };
-}
-
-/**
  * Buys, and returns what the server said: `outcome`, and what `decided` reads if it was decided.
  * `latency_ms` is k6's own. The outcome is null if k6 broke the purchase off, for the run was over.
  * With a `key`, which is the name of this purchase alone, a sale has an `order_id`, for `isKept`,
  * and an unknown product sets `is_product_lost` instead of ending the run.
  */
 export function purchase(order, product, key) {
-  // In the first purchase of this VU, because only then is the run's id known.
-  order.params = order.params || params('purchase', order.tags);
-  return receiptOf(send(order, product, key ? named(order.params, key) : order.params), key);
+  const how = purchaseParams(order);
+  return receiptOf(send(order, product, key ? named(how, key) : how), key);
 }
 
-/** Makes so many purchases at once, each on a connection of its own. */
-export function purchaseConcurrently(order, product, count) {
-  if (count === 1) return [purchase(order, product)];
-  const request = ['POST', `${BASE_URL}/purchase`, bodyOf(order, product), params('purchase', order.tags)];
-  return http.batch(Array(count).fill(request)).map((response) => receiptOf(response));
+/** The headers and tags of an order's requests. They are made in a VU, because only there is the run's id known. */
+export function purchaseParams(order) {
+  order.params ??= params('purchase', order.tags);
+  return order.params;
 }
 
 function bodyOf(order, product) {
   return order.body.replace(/\{product\}/g, product);
 }
 
-function receiptOf(response, key) {
+/** What `purchase` returns, of a response. */
+export function receiptOf(response, key) {
+  markUsed(response);
   const receipt = response.status === 200 ? decided(response) : refusal(response);
   if (key && receipt.outcome === 'sold') receipt.order_id = response.json('order_id');
   if (key && isUnknownProduct(response)) {
@@ -233,10 +241,16 @@ export function crash(order, product) {
   }
 }
 
-function send(order, product, how) {
-  // k6 ignores the idle timeout, and a POST fails with EOF if the server closes the connection just
-  // then. A GET is retried on a new connection, so one goes first.
+/**
+ * k6 ignores the idle timeout, and a POST fails with EOF if the server closes the connection just
+ * then. A GET is retried on a new connection, so one goes first.
+ */
+export function refreshConnection() {
   if (Date.now() - lastUsedAt > idleMaxMs) connect();
+}
+
+function send(order, product, how) {
+  refreshConnection();
   return markUsed(http.post(`${BASE_URL}/purchase`, bodyOf(order, product), how));
 }
 
@@ -274,27 +288,6 @@ export function readStocks(products, lock) {
   return lookAtEach('stock', products, lock);
 }
 
-/** The recorded events of a product. */
-export function readHistory(product, lock) {
-  const [{ body }] = look('history', [productPath(product, lock)]);
-  return eventsIn(body);
-}
-
-/**
- * @param {string} product
- * @param {string} lock
- * @returns {object[]} Like `readHistory`, but empty if the server gives none.
- */
-export function tryHistory(product, lock) {
-  const how = { ...params('history'), responseCallback: null };
-  const { status, body } = http.get(`${BASE_URL}/history${productPath(product, lock)}`, how);
-  return status === 200 ? eventsIn(body) : [];
-}
-
-function eventsIn(body) {
-  return (body || '').split('\n').filter(Boolean).map((line) => JSON.parse(line));
-}
-
 /** The verdict over what happened so far. */
 export function readAudit(product, lock) {
   return lookAtEach('audit', [product], lock)[0];
@@ -316,4 +309,13 @@ export function readLedgers(products, lock) {
     if (looks === 20 || unsettled.length === 0) return ledgers;
     sleep(0.5);
   }
+}
+
+/**
+ * What follows `/stock`, `/audit` or `/products`, for the store of this strategy. The products `.` and `..` go
+ * in the query, because clients remove them from paths.
+ */
+export function productPath(product, lock) {
+  const store = `lock=${encodeURIComponent(lock)}`;
+  return /^\.\.?$/.test(product) ? `?product=${product}&${store}` : `/${product}?${store}`;
 }

@@ -1,6 +1,6 @@
 // What the person asked for, from `-e NAME=value` or the environment. A value that makes no sense
 // stops the run here, before any request is sent: a typo must not become a different experiment.
-// The names avoid k6's own (K6_VUS, K6_DURATION, …): load-flags.js reads those.
+// The names avoid k6's own (K6_VUS, K6_DURATION, …): run.js reads those.
 
 import { COUNTERPARTS, VARIABLES, misnamed } from './variable-names.js';
 

@@ -1,6 +1,6 @@
 // What k6 measured, by tags. What was not measured is null, never 0.
 
-import { LEDGER_FACTS, OUTCOMES, series } from './metrics.js';
+import { INTERNAL_METRICS, LEDGER_FACTS, OUTCOMES, TESTED, series } from './metrics.js';
 
 /**
  * How many purchases it takes for one of them to be above a percentile. Of fewer, k6 would tell a
@@ -53,6 +53,7 @@ export function factsOf(metrics, tags = {}) {
     LEDGER_FACTS.forEach((fact) => {
       facts.ledger[fact] = count(fact === 'lost_updates' ? fact : `units_${fact}`);
     });
+    facts.ledger.tested = TESTED.find((tested) => count('lock_tests', { tested }) > 0) ?? null;
   }
   return facts;
 }
@@ -78,4 +79,26 @@ function wasCounted(metrics, metric) {
   if (of) return statistic(metrics, `${of}_compared`, {}, 'count') > 0;
   if (!/^(units_|lost_updates)/.test(metric)) return true;
   return statistic(metrics, 'audits_read', {}, 'count') > 0;
+}
+
+/** k6's own metrics: those on which the scripts have thresholds, and the others. */
+const JUDGED_BY_SCRIPTS = ['checks', 'dropped_iterations', 'http_req_failed', 'iterations'];
+const BUILT_IN = [
+  'data_received', 'data_sent', 'group_duration', 'http_req_blocked', 'http_req_connecting', 'http_req_duration',
+  'http_req_receiving', 'http_req_sending', 'http_req_tls_handshaking', 'http_req_waiting', 'http_reqs',
+  'iteration_duration', 'vus', 'vus_max',
+];
+
+/** The names of the series that a user added to a script: the user's metrics, and k6's own that got a threshold. */
+export function addedMetrics(metrics) {
+  return Object.keys(metrics).sort().filter((name) => {
+    const [metric] = name.split('{');
+    if (INTERNAL_METRICS.has(metric) || JUDGED_BY_SCRIPTS.includes(metric)) return false;
+    return !BUILT_IN.includes(metric) || metrics[name].thresholds !== undefined;
+  });
+}
+
+/** The checks of a group and of those within it, such as `teardown`. */
+export function checksOf({ checks = [], groups = [] } = {}) {
+  return [...checks.map(({ name, passes, fails }) => ({ name, passes, fails })), ...groups.flatMap((group) => checksOf(group))];
 }

@@ -67,13 +67,14 @@ function thresholdsOf(thresholds) {
   return scrolling('thresholds', `<thead>${head}</thead><tbody>${rows.join('\n')}</tbody>`);
 }
 
-export function htmlOf({ report, headlines: [verdict, ...more], table, notes }) {
+export function htmlOf({ report, headlines: [verdict, ...more], table, named, notes }) {
   const { thresholds } = report;
   const links = table && report.products_url
     ? `: <a href="${escaped(report.grafana_url)}">Grafana</a>, <a href="${escaped(report.products_url)}">details</a>`
     : '';
   const body = table ? [
     tableOf(table),
+    named.length > 0 ? tableOf({ rows: named }) : '',
     ...notes.map((note) => `<p>${marked(note)}</p>`),
     thresholds ? thresholdsOf(thresholds) : '',
   ] : [];

@@ -1,8 +1,7 @@
 // A report as JUnit XML, for CI servers: one test case per threshold.
 
 import { escaped } from './html.js';
-import { latencyInWords, settingsInWords } from './settings.js';
-import { cellOf } from './text.js';
+import { cellOf, latencyInWords, settingsInWords } from './text.js';
 
 /** XML 1.0 has no way to write most control characters. */
 function xml(value) {

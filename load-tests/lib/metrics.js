@@ -5,46 +5,75 @@ import { check } from 'k6';
 import exec from 'k6/execution';
 import { Counter, Gauge, Rate, Trend } from 'k6/metrics';
 
-import { NO_EXCEPTIONS } from './errors.js';
+/** The names of the metrics that a summary reports in its own words. It lists every other metric by its name. */
+export const INTERNAL_METRICS = new Set();
+
+export function internal(metric) {
+  INTERNAL_METRICS.add(metric.name);
+  return metric;
+}
 
 /** How the shop decides a purchase. */
 const DECIDED = ['sold', 'sold_out', 'busy', 'fenced', 'lost', 'conflict'];
 /** Those; `shed`, which was not even tried; and failures, after which nobody knows whether it sold. */
 export const OUTCOMES = [...DECIDED, 'shed', 'unavailable', 'error'];
-const purchases = new Counter('purchases');
-const retries = new Counter('purchase_retries');
+const purchases = internal(new Counter('purchases'));
+const retries = internal(new Counter('purchase_retries'));
 /** The share of purchases that found the lock held, or waited behind another purchase. */
-const contention = new Rate('lock_contention');
+const contention = internal(new Rate('lock_contention'));
 /** From wanting the lock to having it or giving up, as the server measured it. */
-const wait = new Trend('lock_wait', true);
-/** Of the contended purchases: their waits in milliseconds, and how many gave up. */
-const contendedWait = new Counter('contended_wait_sum');
-const contendedBusy = new Counter('contended_busy');
+const wait = internal(new Trend('lock_wait', true));
 /** How long the answer took, as k6 measured it. Who is turned away is told so at once: that is no latency. */
-const latency = new Trend('purchase_latency', true);
+const latency = internal(new Trend('purchase_latency', true));
 /** Leases that ended before their purchase was done. */
-const ttlViolations = new Counter('ttl_violations');
+const ttlViolations = internal(new Counter('ttl_violations'));
 
 /** How long after the common start the last purchase was sent, and the first and the last of all. */
-const startDelay = new Gauge('start_delay', true);
+const startDelay = internal(new Gauge('start_delay', true));
 
 /** The part of this machine's VUs that have bought: 1 in the end, however many VUs others have. */
-const vusDone = new Counter('vus_done');
+const vusDone = internal(new Counter('vus_done'));
 
 const ledger = {
-  initial: new Counter('units_initial'),
-  sold: new Counter('units_sold'),
-  oversold: new Counter('units_oversold'),
-  lost_updates: new Counter('lost_updates'),
+  initial: internal(new Counter('units_initial')),
+  sold: internal(new Counter('units_sold')),
+  oversold: internal(new Counter('units_oversold')),
+  lost_updates: internal(new Counter('lost_updates')),
 };
 export const LEDGER_FACTS = Object.keys(ledger);
-const auditsRead = new Counter('audits_read');
-const auditsOk = new Counter('audits_ok');
+const auditsRead = internal(new Counter('audits_read'));
+const auditsOk = internal(new Counter('audits_ok'));
 /** Whether a strategy was as exact as it promises. */
-const promiseKept = new Rate('promise_kept');
+const promiseKept = internal(new Rate('promise_kept'));
 /** Every ledger that there is to read was read. */
-const judged = new Counter('judged');
+const judged = internal(new Counter('judged'));
+/** The values of an audit's `tested`. Of several products, the one that comes first here speaks for all. */
+export const TESTED = ['yes', 'race_missed', 'one_process', 'took_turns', 'mistake_not_exposed', 'no_overlap', 'unknown'];
+const lockTests = internal(new Counter('lock_tests'));
 let evidenceShown = 0;
+
+// k6 logs an exception, counts the iteration as complete and exits with 0. These counters make
+// exceptions and aborts visible to thresholds and to the summary.
+const exceptions = internal(new Counter('exceptions'));
+const aborts = internal(new Counter('aborts'));
+
+/** Wraps the function of a scenario, so that an iteration that throws fails the run. */
+export function guarded(iteration) {
+  return (data) => {
+    try {
+      iteration(data);
+    } catch (error) {
+      exceptions.add(1);
+      throw error;
+    }
+  };
+}
+
+/** Ends the run with exit code 108. k6 does not tell `handleSummary` about an abort. */
+export function abort(message) {
+  aborts.add(1);
+  exec.test.abort(message);
+}
 
 export function countStart(delayMs) {
   startDelay.add(delayMs);
@@ -81,10 +110,7 @@ export function countPurchase({ tags }, receipt) {
   if (receipt.retries !== undefined) retries.add(receipt.retries, tags);
   if (decided) {
     // The server omits this for strategies under which no purchase waits.
-    const isContended = receipt.contended;
-    if (typeof isContended === 'boolean') contention.add(isContended, tags);
-    if (isContended) contendedWait.add(receipt.wait_ms, tags);
-    if (isContended && outcome === 'busy') contendedBusy.add(1, tags);
+    if (typeof receipt.contended === 'boolean') contention.add(receipt.contended, tags);
     wait.add(receipt.wait_ms, tags);
     latency.add(receipt.latency_ms, tags);
     ttlViolations.add(receipt.ttl_violated ? 1 : 0, tags);
@@ -108,6 +134,10 @@ export function countLedger({ stock, audit }, tags = {}, mustBeExact = true) {
     evidenceShown += 1;
     console.error(`audit of ${audit.product_id}: ${audit.evidence.slice(0, 3).join('; ')}`);
   }
+}
+
+export function countTested(tested, tags) {
+  lockTests.add(1, { ...tags, tested });
 }
 
 export function countPromise(kept, tags) {
@@ -159,6 +189,9 @@ export function reportOnly(tags) {
   OUTCOMES.forEach((outcome) => {
     thresholds[series('purchases', { ...tags, outcome })] = ['count>=0'];
   });
+  TESTED.forEach((tested) => {
+    thresholds[series('lock_tests', { ...tags, tested })] = ['count>=0'];
+  });
   thresholds[series('lock_contention', tags)] = ['rate>=0'];
   thresholds[series('lock_wait', tags)] = ['max>=0'];
   thresholds[series('purchase_latency', tags)] = ['max>=0'];
@@ -167,9 +200,9 @@ export function reportOnly(tags) {
 
 /** Merges the thresholds of a script, where a repeated key would be lost. Exceptions always fail. */
 export function allOf(...thresholds) {
-  const all = { ...NO_EXCEPTIONS };
+  const all = {};
   thresholds.forEach((each) => Object.entries(each).forEach(([name, conditions]) => {
     all[name] = [...(all[name] || []), ...conditions];
   }));
-  return all;
+  return { exceptions: ['count==0'], ...all };
 }

@@ -1,17 +1,34 @@
-// Reads the variables that set purchase parameters, so that each means the same in every script.
+// The parameters of a purchase: the variables that set them, so that each means the same in every script, and
+// the settings that a summary states.
 
-import { addNote, duration, isSet, markIneffective, oneOf, restrict, text, wholeNumber } from './config.js';
-import { POLICIES } from './policies.js';
-import { DEFAULTS, RETRIES_MAX, WAITING_DEFAULTS, millisecondsOf } from './settings.js';
+import { UNIT_US, addNote, duration, isSet, markIneffective, oneOf, restrict, text, wholeNumber } from './config.js';
+import { STANDARD, isAdded } from './strategies.js';
 
-/** The strategies that take no lease, and those that never retry. */
-const WITHOUT_TTL = /^(none|((postgres|mysql)-)?(atomic|optimistic|row))$/;
-const WITHOUT_RETRIES = /^(none|queue|((postgres|mysql)-)?(atomic|row))$/;
-/** The strategies that block without a retry: for a row, for a connection or in the queue. */
-const BLOCKING = /^(queue|layered|(postgres|mysql)-(atomic|optimistic|row))$/;
+/** What a loser may do (`retry=`). */
+export const RETRY_POLICIES = [
+  'none', 'fixed', 'exponential', 'jitter', 'decorrelated', 'notify', 'fifo',
+];
+
+/** Why `fifo` is not comparable with other policies, or with the code that a strategy stands for. */
+export const SHARED_LEASES = '`fifo` can share one lease among up to 17 purchases';
+
+/** The defaults of `/purchase`. */
+const DEFAULTS = { delay: '1ms', ttl: '5s', retry: 'none', base: '100ms', cap: '2s', wait: '10s', max_retries: 15 };
+/** The server's limit on `max_retries`. */
+const RETRIES_MAX = 1000;
+/** The defaults of a purchase that has a `wait`: the time ends its retries, and not their number. */
+const WAITING_DEFAULTS = { retry: 'jitter', max_retries: RETRIES_MAX };
+const DURATIONS = ['delay', 'ttl', 'base', 'cap', 'wait'];
+/** What is bought, and under which strategy. A summary has that elsewhere. */
+const SUBJECTS = ['items', 'lock_strategy'];
+
+/** @typedef {Record<string, string | number | string[]>} Settings Durations are numbers, named as in `ttl_ms`. */
+
+/** @type {Map<string, Settings>} */
+const recorded = new Map();
 
 /**
- * Members of a purchase's request. An undefined one is not sent, so the server's default applies.
+ * Members of a purchase's request. For an absent one, the server's default applies.
  * @typedef {object} Parameters
  * @property {string} [delay]
  * @property {string} [ttl]
@@ -27,7 +44,7 @@ const BLOCKING = /^(queue|layered|(postgres|mysql)-(atomic|optimistic|row))$/;
  * @returns {string} As over HTTP, WAIT alone makes purchases wait.
  */
 export function readRetry({ retry = DEFAULTS.retry } = {}) {
-  return oneOf('RETRY', POLICIES, retry === 'none' && isSet('WAIT') ? WAITING_DEFAULTS.retry : retry);
+  return oneOf('RETRY', RETRY_POLICIES, retry === 'none' && isSet('WAIT') ? WAITING_DEFAULTS.retry : retry);
 }
 
 /**
@@ -58,12 +75,17 @@ function readMaxRetries() {
  * @param {string[]} policies
  */
 function markIneffectiveUnder(locks, policies) {
-  const all = (pattern) => locks.length > 0 && locks.every((lock) => pattern.test(lock));
-  const limits = ['BASE', 'CAP', 'MAX_RETRIES', ...(locks.some((lock) => BLOCKING.test(lock)) ? [] : ['WAIT'])];
+  // This runs before the first request, so an added strategy is taken for a lock in Redis.
+  const kinds = locks.map((lock) => (isAdded(lock) ? STANDARD.safe : STANDARD[lock]));
+  const lacks = (...exclusions) => kinds.length > 0 && !kinds.some(([exclusion]) => exclusions.includes(exclusion));
+  // These block without a retry: in the queue, for a row or for a connection.
+  const blocks = kinds.some(([exclusion, store]) => exclusion === 'queue' || store !== 'redis');
+  const limits = ['BASE', 'CAP', 'MAX_RETRIES', ...(blocks ? [] : ['WAIT'])];
+  const neverRetries = lacks('lease', 'version');
   const retries = policies.some((it) => it !== 'none');
-  if (all(WITHOUT_TTL)) markIneffective(['TTL'], 'No strategy of this run has a TTL.');
-  if (all(WITHOUT_RETRIES)) markIneffective(retries ? [...limits, 'RETRY'] : limits, 'No strategy of this run retries.');
-  if (all(WITHOUT_RETRIES) || retries) return;
+  if (lacks('lease', 'queue')) markIneffective(['TTL'], 'No strategy of this run has a TTL.');
+  if (neverRetries) markIneffective(retries ? [...limits, 'RETRY'] : limits, 'No strategy of this run retries.');
+  if (neverRetries || retries) return;
   const backoff = ['BASE', 'CAP'].find(isSet);
   if (backoff && !isSet('RETRY') && !isSet('POLICIES')) {
     throw new Error(`${backoff} needs a retry policy: set RETRY, such as RETRY=jitter, or unset ${backoff}`);
@@ -84,8 +106,50 @@ export function readParameters(defaults = {}, { locks = [], policies = [readRetr
     retry: policies[0],
     wait,
     ...readBackoff(defaults),
-    max_retries: readMaxRetries() ?? (wait && WAITING_DEFAULTS.max_retries),
+    max_retries: readMaxRetries() ?? defaults.max_retries ?? (wait && WAITING_DEFAULTS.max_retries),
   };
   markIneffectiveUnder(locks, policies);
-  return parameters;
+  return Object.fromEntries(Object.entries(parameters).filter(([, value]) => value !== undefined));
+}
+
+/**
+ * @param {string} duration With its unit.
+ * @returns {number}
+ */
+export function millisecondsOf(duration) {
+  const [, number, unit] = /^([\d.]+)(\D+)$/.exec(duration);
+  return Math.round(number * UNIT_US[unit]) / 1e3;
+}
+
+/**
+ * Call this in init code or in `handleSummary`, which sees nothing that a VU has done.
+ * @param {object} members The members of a purchase's request.
+ */
+function recordSettings(members) {
+  const sent = Object.entries(members).filter(([name, value]) => value !== undefined && !SUBJECTS.includes(name));
+  const defaults = { ...DEFAULTS, ...(members.wait && WAITING_DEFAULTS) };
+  const settings = Object.fromEntries(Object.entries({ ...defaults, ...Object.fromEntries(sent) }).map(
+    ([name, value]) => (DURATIONS.includes(name) ? [`${name}_ms`, millisecondsOf(value)] : [name, value]),
+  ));
+  recorded.set(JSON.stringify(settings), settings);
+}
+
+/** @returns {Settings[]} One for each kind of purchase, and none if the script buys nothing from Locklab. */
+export function allSettings() {
+  return [...recorded.values()];
+}
+
+/**
+ * What is bought over and over: the members of the request, where undefined ones are not sent and
+ * `{product}` stands for the product. Its tags are those of all its samples. A summary states the
+ * settings of the orders that init code or `handleSummary` makes.
+ */
+export function makeOrder(members, tags = {}) {
+  // A pass would seem to vouch for a mistake that no purchase made.
+  if (isSet('MISTAKE') && !members.mistake) throw new Error('only oversell-test.js makes a MISTAKE: run that script, or unset MISTAKE');
+  recordSettings(members);
+  // Serialised once, since that would cost the load generator a tenth of its speed.
+  const body = JSON.stringify({ product_id: members.items ? undefined : '{product}', ...members });
+  const { lock_strategy: lock, retry = 'none', mistake } = members;
+  return { body, tags: { lock, retry, ...(mistake ? { mistake } : {}), ...tags } };
 }

@@ -1,16 +1,26 @@
-// What a run sells: products of its own, which no other run uses; or those that PRODUCT names, which
-// other machines sell too. Then setup.js puts them on sale, and verdict.js judges, once for all machines.
+// What a run sells, and the audit of that. It sells products of its own, which no other run uses; or those that
+// PRODUCT names, which other machines sell too. Then setup.js puts them on sale, and verdict.js judges, once for all.
 
 import exec from 'k6/execution';
+import { Counter } from 'k6/metrics';
 
-import { readLedgers, readStocks, reset } from './client.js';
+import { listStrategies, readLedgers, readStocks, reset, tryMetrics } from './client.js';
 import { PRODUCT, START_AT, markUsed, wholeNumber } from './config.js';
-import { countMissedRace, missedRaceThresholds } from './evidence.js';
-import { countLedger, ledgerThresholds } from './metrics.js';
+import { TESTED, countLedger, countTested, internal, series } from './metrics.js';
 import { isShare } from './run.js';
 
 markUsed('PRODUCT');
 markUsed('BASE_URL');
+
+// A broken lock passes any run in which no two purchases overlap. Thresholds on these make such a run inconclusive.
+/** Signs that a purchase met another one. */
+const collisions = internal(new Counter('collisions'));
+/** Runs that had to lose an update, because nothing kept their purchases apart, and lost none. */
+const missedRaces = internal(new Counter('missed_races'));
+/** Races in which the queue of `fifo` kept all purchases apart, and left the lock nothing to decide. */
+const queuedRaces = internal(new Counter('queued_races'));
+/** Races in which a mistake let purchases overlap. */
+const mistakeOverlaps = internal(new Counter('mistake_overlaps'));
 
 function madeUp() {
   return `k6-${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 10)}`;
@@ -68,17 +78,82 @@ export function requireCommonProduct() {
   }
 }
 
-/** Counts and returns the ledgers, unless others may still be buying. */
-export function closeProducts(names, lock, tags) {
-  const ledgers = PRODUCT ? [] : readLedgers(names, lock);
-  ledgers.forEach((ledger) => countLedger(ledger, tags));
-  countMissedRace(ledgers, lock);
+/**
+ * With `--history=0`, the server has no record of a product's strategy and processes.
+ * @param {{lock: string, retry?: string}} tags
+ * @returns {string} What `tested` would be, as far as that follows from those two.
+ */
+function testedWithoutHistory({ lock, retry }) {
+  const { exclusion, guarantee } = listStrategies().find(({ name }) => name === lock);
+  const hasOneProcess = !(tryMetrics()('locklab_server_up') > 1);
+  if (exclusion === 'atomic') return 'yes';
+  if (exclusion === 'none' || (guarantee === 'exact_on_one_server' && !hasOneProcess)) return 'race_missed';
+  return exclusion === 'lease' && retry === 'fifo' && hasOneProcess ? 'took_turns' : 'unknown';
+}
+
+/** Reads and counts the ledgers, and what their audits say of the lock. */
+function countAudits(names, tags, mustBeExact) {
+  const ledgers = readLedgers(names, tags.lock);
+  ledgers.forEach((ledger) => countLedger(ledger, tags, mustBeExact));
+  const audited = TESTED.find((it) => ledgers.some(({ audit }) => audit.tested === it));
+  const tested = audited === 'unknown' && ledgers.every(({ audit }) => audit.events === 0) ? testedWithoutHistory(tags) : audited;
+  countTested(tested, tags);
+  if (tested === 'race_missed') missedRaces.add(1, { lock: tags.lock });
+  return { ledgers, tested };
+}
+
+/** Feeds `raceThresholds`. Each doubt crosses one threshold. */
+function countRace(tested, lock) {
+  if (tested === 'took_turns') queuedRaces.add(1, { lock });
+  if (tested !== 'no_overlap' && tested !== 'unknown') collisions.add(1, { lock });
+}
+
+/**
+ * Reads the ledgers and audits of one strategy's products, and feeds the thresholds with them.
+ * @param {string[]} names
+ * @param {{lock: string, retry?: string, mistake?: string}} tags Those of the purchases.
+ * @param {boolean} [mustBeExact]
+ * @returns {{stock: object, audit: object}[]}
+ */
+export function auditProducts(names, tags, mustBeExact = true) {
+  const { ledgers, tested } = countAudits(names, tags, mustBeExact);
+  countRace(tested, tags.lock);
+  if (tested === 'yes' && tags.mistake) mistakeOverlaps.add(1);
   return ledgers;
 }
 
-/** What has to hold of these products, and `more` of that; nothing if that is for verdict.js to say. */
-export function productThresholds(count, lock, more = {}) {
-  return PRODUCT ? {} : { ...ledgerThresholds(count), ...missedRaceThresholds([lock]), ...more };
+/** For a script that saw no response. A run was a race if it sold out a single product, and is in doubt only by its history. */
+export function auditSplitRun(names, lock) {
+  const { ledgers: [{ stock }, ...others], tested } = countAudits(names, { lock }, true);
+  const isRace = others.length === 0 && stock.sold >= stock.initial;
+  if (isRace && tested !== 'unknown') countRace(tested, lock);
+  else collisions.add(1, { lock });
+}
+
+/** Audits a run's own products. Others may still be buying those of PRODUCT. */
+export function closeProducts(names, tags) {
+  if (!PRODUCT) auditProducts(names, tags);
+}
+
+/** A response shows a collision even if the history is off. */
+export function countCollision({ outcome, retries, contended }, lock) {
+  if ((contended ?? retries > 0) || outcome === 'conflict' || outcome === 'fenced') collisions.add(1, { lock });
+}
+
+/** What every run needs of these strategies: one that protects nothing must lose an update. */
+export function missedRaceThresholds(locks) {
+  return Object.fromEntries(locks.map((lock) => [series('missed_races', { lock }), ['count==0']]));
+}
+
+/** What a race needs in addition. */
+export function raceThresholds(lock) {
+  return { [series('collisions', { lock })]: ['count>0'], [series('queued_races', { lock })]: ['count==0'] };
+}
+
+/** With PRODUCT, omits the thresholds that need an audit, which is for verdict.js to make. */
+export function forThisMachine(thresholds) {
+  const needsAudit = /^(audits_ok|units_(over)?sold|lost_updates|collisions|(missed|queued)_races|mistake_overlaps)\b/;
+  return Object.fromEntries(Object.entries(thresholds).filter(([name]) => !(PRODUCT && needsAudit.test(name))));
 }
 
 /** What a summary says of the products that it has no ledgers of. */

@@ -1,18 +1,26 @@
 // The clients of a race: how many there are, which VU sends their requests, and when they start.
 //
-// A VU is usually one client. But k6 starts a single VU if its flags lack --vus, and before 2.1, it keeps
-// the script's VUs if --vus is its only flag. A VU then keeps a connection for each of its clients.
+// A VU is one client, or keeps a connection for each of several: in a large race, where VUs would cost a megabyte
+// each, and if k6's flags leave fewer VUs than clients. k6 starts a single VU if its flags lack --vus, and before 2.1,
+// it keeps the script's VUs if --vus is its only flag.
 
 import { sleep } from 'k6';
 import exec from 'k6/execution';
 
-import { markUnused } from './config.js';
-import { abort } from './errors.js';
-import { flagLoad, flagVus } from './load-flags.js';
-import { countAllVus, countVu } from './metrics.js';
-import { startFor, startIn, waitFor } from './start.js';
+import { connect } from './client.js';
+import { markUnused, markUsed } from './config.js';
+import { abort, countAllVus, countStart, countVu } from './metrics.js';
+import { flagLoad, flagVus, startIn } from './run.js';
+
+markUsed('START_AT');
 
 export const CLIENTS_MAX = 10000;
+const SENDERS_MAX = 100;
+
+/** How many VUs send the requests of so many clients. */
+export function sendersOf(clients) {
+  return Math.min(clients, SENDERS_MAX);
+}
 
 /** Like `flagLoad()`, but never null. `vus` counts the clients, and `senders` k6's VUs. */
 export function raceLoad(defaultClients) {
@@ -23,7 +31,7 @@ export function raceLoad(defaultClients) {
     ...load,
     isRepeated: load !== null,
     vus: clients ?? Math.min(defaultClients, load?.iterations ?? Infinity),
-    senders: load?.vus ?? defaultClients,
+    senders: load?.vus ?? sendersOf(defaultClients),
   };
 }
 
@@ -44,8 +52,16 @@ export function requireRaceLoad(defaultClients) {
 }
 
 /** The common start. A timed load leaves no time to connect, which would count towards its duration. */
-export function raceStart({ vus, durationS }) {
-  return durationS ? startIn(0) : startFor(vus);
+export function raceStart({ vus, senders = vus, durationS }) {
+  // A VU opens its further connections all at once. The summary tells how far apart the VUs started.
+  return startIn(durationS ? 0 : Math.ceil(1000 + 5 * Math.min(vus, senders) + Math.max(0, vus - senders) / 2));
+}
+
+/** Connects, and sleeps until the common start. */
+export function waitFor(startAt, connections = 1) {
+  connect(connections);
+  sleep(Math.max(0, startAt - Date.now()) / 1000);
+  countStart(Date.now() - startAt);
 }
 
 /** How many concurrent purchases the current iteration makes. */
@@ -67,16 +83,17 @@ function awaitRivals(load, startAt) {
   while (exec.instance.vusActive < 2 && Date.now() < peakAt) sleep(0.005);
 }
 
-/** One iteration: waits for the start, calls `buy` with this VU's number of clients, and counts the VU as done. */
-export function joinRace(load, startAt, buy) {
+/** Begins an iteration: waits for the start, and returns this VU's number of clients, which may be 0. */
+export function joinRace(load, startAt) {
   const clients = purchasesNow(load);
-  const isFirst = exec.vu.iterationInScenario === 0;
-  if (clients > 0) {
-    if (isFirst) awaitRivals(load, startAt);
-    buy(clients);
-  }
+  if (clients > 0 && exec.vu.iterationInScenario === 0) awaitRivals(load, startAt);
+  return clients;
+}
+
+/** Ends an iteration, and counts the VU as done. */
+export function leaveRace(load) {
   // A ramp may end before it starts its last VU, and must not pass with a single one.
   const hasRival = !load.isRamp || exec.scenario.iterationInTest > 0;
   if (!load.isRepeated) countVu();
-  else if (isFirst && hasRival) countAllVus();
+  else if (exec.vu.iterationInScenario === 0 && hasRival) countAllVus();
 }

@@ -39,10 +39,18 @@ export function recordBody(outcome, { status, body, headers }) {
   check(null, { [`${PREFIX}${status} ${patternOf(location + (body ?? ''))}`]: true });
 }
 
+/**
+ * @param {{name: string}} check
+ * @returns {boolean} Whether it only records a body.
+ */
+export function isBody({ name }) {
+  return name.startsWith(PREFIX);
+}
+
 /** Each recorded `{ status, body, count }`, the commonest first. */
 export function bodiesOf({ root_group: group }) {
   const byShape = new Map();
-  (group?.checks ?? []).filter(({ name }) => name.startsWith(PREFIX)).forEach(({ name, passes }) => {
+  (group?.checks ?? []).filter(isBody).forEach(({ name, passes }) => {
     const [status, ...words] = name.slice(PREFIX.length).split(' ');
     const body = words.join(' ');
     const shape = `${status} ${withoutNumbers(body)}`;

@@ -5,14 +5,34 @@ import exec from 'k6/execution';
 
 import { listStrategies } from './client.js';
 import { list, listsOnly, markUnused, misnamedProblem, restrict, someOf, word } from './config.js';
-import { abort } from './errors.js';
+import { abort } from './metrics.js';
 import { requireOwnOptions } from './run.js';
 
-const KNOWN = [
-  'none', 'mutex', 'naive', 'safe', 'watchdog', 'fenced', 'redlock', 'etcd', 'zookeeper',
-  'postgres-advisory', 'mysql-lock', 'layered', 'optimistic', 'atomic', 'queue', 'postgres-row',
-  'mysql-row', 'postgres-optimistic', 'mysql-optimistic', 'postgres-atomic', 'mysql-atomic',
-];
+/** The standard strategies, in the server's order, each with its `exclusion` and its `store`. */
+export const STANDARD = {
+  none: ['none', 'redis'],
+  mutex: ['lease', 'redis'],
+  naive: ['lease', 'redis'],
+  safe: ['lease', 'redis'],
+  watchdog: ['lease', 'redis'],
+  fenced: ['lease', 'redis'],
+  redlock: ['lease', 'redis'],
+  etcd: ['lease', 'redis'],
+  zookeeper: ['lease', 'redis'],
+  'postgres-advisory': ['lease', 'postgres'],
+  'mysql-lock': ['lease', 'mysql'],
+  layered: ['lease', 'postgres'],
+  optimistic: ['version', 'redis'],
+  atomic: ['atomic', 'redis'],
+  queue: ['queue', 'redis'],
+  'postgres-row': ['row', 'postgres'],
+  'mysql-row': ['row', 'mysql'],
+  'postgres-optimistic': ['version', 'postgres'],
+  'mysql-optimistic': ['version', 'mysql'],
+  'postgres-atomic': ['atomic', 'postgres'],
+  'mysql-atomic': ['atomic', 'mysql'],
+};
+const KNOWN = Object.keys(STANDARD);
 const NAME = /^[a-z][a-z0-9-]*$/;
 let chosen;
 let variable;
@@ -50,6 +70,7 @@ export function isAdded(name) {
 /** @returns {object[]} The server's strategies. Throws if LOCKS has a name that is no strategy at all. */
 function offeredStrategies() {
   const offered = listStrategies();
+  if (offered.some((it) => !it.guarantee)) abort('/strategies has no `guarantee`: use the scripts that came with this server');
   const names = [...KNOWN, ...offered.map((it) => it.name).filter(isAdded)];
   if (chosen) someOf(variable, names);
   // A misnamed variable may name an added strategy.
@@ -99,21 +120,9 @@ export function requireStrategies(locks) {
   if (!strategies.some((it) => it.available)) {
     exec.test.abort('none of these strategies is available on this server');
   }
-  return strategies.map(({ name, expected, available, reason }) => (
-    { name, expected, available, reason }
+  return strategies.map(({ name, expected, correct, correct_after_ttl, available, reason }) => (
+    { name, expected, correct, correct_after_ttl, available, reason }
   ));
-}
-
-/**
- * Whether a strategy promises to be exact, from its `expected`, when nothing goes wrong, connections
- * to databases included, and there is one server.
- */
-export function promisesExact({ name, expected }, { workOutlastsTtl }) {
-  if (expected === 'oversells') return false;
-  if (/work > ttl; stuck|while work < ttl/.test(expected)) return !workOutlastsTtl;
-  if (expected.startsWith('exact')) return true;
-  return exec.test.abort(`unknown guarantee of ${name}: "${expected}". ` +
-    'Add it to load-tests/lib/strategies.js');
 }
 
 /** The end of a verdict that does not cover all of these strategies. */

@@ -1,7 +1,5 @@
 // A report for the terminal.
 
-import { latencyInWords, settingsInWords } from './settings.js';
-
 /** Milliseconds with one decimal. */
 export function ms(value, unit = '') {
   return value === null ? null : value.toFixed(1) + unit;
@@ -73,12 +71,54 @@ export function titleOf({ experiment, arrivals, settings, added_latency: added, 
 
 export const NOTHING_MEASURED = 'nothing was measured, because no purchase completed; see k6\'s log';
 
-export function textOf({ report, headlines, table, notes }) {
+/** The statistics of a metric, as k6's own summary gives them. */
+function valuesInWords({ type, contains, values }) {
+  const number = (value) => (contains === 'time' ? ms(value, ' ms') : cellOf(value));
+  if (type === 'counter') return [number(values.count), `${cellOf(values.rate)}/s`];
+  if (type === 'rate') return [percent(values.rate), `${values.passes} of ${values.passes + values.fails}`];
+  const main = type === 'gauge' ? 'value' : 'avg';
+  const others = ['min', 'med', 'p(95)', 'p(99)', 'max'].filter((it) => it in values).map((it) => `${it} ${number(values[it])}`);
+  return [main in values ? number(values[main]) : null, [...(type === 'trend' ? ['on average'] : []), ...others].join(', ')];
+}
+
+/** A row for each check, and for each of these metrics. */
+export function namedRows(checks, metrics, names) {
+  return [
+    ...checks.map(({ name, passes, fails }) => [`${fails > 0 ? '✗' : '✓'} ${name}`, passes, `of ${passes + fails}`]),
+    ...names.map((name) => [name, ...valuesInWords(metrics[name])]),
+  ];
+}
+
+export function textOf({ report, headlines, table, named, notes }) {
   const links = report.products_url ? [
     `Details: ${report.products_url}`,
     `Grafana, if it is running (run ${report.run_id}): ${report.grafana_url}`,
   ] : [];
-  const body = table ? [aligned(table), notes, crossedLines(report), links] : [];
+  const body = table ? [aligned(table), aligned({ rows: named }), notes, crossedLines(report), links] : [];
   const blocks = [headlines, titleOf(report), ...body].filter((lines) => lines.length > 0);
   return `${blocks.map((lines) => lines.join('\n')).join('\n\n')}\n`;
+}
+
+/**
+ * @param {{backend: string, latency_ms: number, spike_ms: ?number}[]} added
+ * @returns {string} Such as `redis 2ms (100ms in a spike)`.
+ */
+export function latencyInWords(added) {
+  return added.map(({ backend, latency_ms: latency, spike_ms: spike }) => (
+    `${backend} ${latency}ms${spike === null ? '' : ` (${spike}ms in a spike)`}`
+  )).join(', ');
+}
+
+/**
+ * Each parameter with its value as a request would have it, or with all values if the purchases differ.
+ * @param {import('./parameters.js').Settings[]} all
+ * @returns {Record<string, string>} Such as `{ ttl: '4s or 8s' }`.
+ */
+export function settingsInWords(all) {
+  const duration = (ms) => (ms >= 1000 && ms % 1000 === 0 ? `${ms / 1000}s` : `${ms}ms`);
+  const names = [...new Set(all.flatMap((settings) => Object.keys(settings)))];
+  return Object.fromEntries(names.map((name) => {
+    const values = all.map(({ [name]: value = 'none' }) => (name.endsWith('_ms') ? duration(value) : String(value)));
+    return [name.replace(/_ms$/, ''), [...new Set(values)].join(' or ')];
+  }));
 }

@@ -2,12 +2,9 @@
 
 import exec from 'k6/execution';
 
-import { lackedOnlyVus } from './bottleneck.js';
 import { isSet } from './config.js';
-import { DOUBTS } from './evidence.js';
-import { factsOf, statistic } from './facts.js';
-import { flagLoad, secondsOf } from './load-flags.js';
-import { isShare } from './run.js';
+import { factsOf, statistic, thresholdsOf } from './facts.js';
+import { flagLoad, isShare, secondsOf } from './run.js';
 import { NOTHING_JUDGED, NOTHING_MEASURED, cellOf, counted, ms, percent } from './text.js';
 
 export const NO_RECOVERY = 'no client bought again after an outage';
@@ -24,6 +21,15 @@ function shareBelow(ratio, limit) {
   return parseFloat(percent(ratio)) < 100 * limit ? percent(ratio) : `${Math.floor(1e5 * ratio) / 1e3}%`;
 }
 
+/** Why a run is inconclusive, by the metric whose threshold it crossed. */
+const DOUBTS = {
+  missed_races: (lock) => `\`${lock}\` lost no update${lock === 'none' ? '' : ' in several processes'}` +
+    ', so its purchases never overlapped. Raise DELAY, or the load on each product',
+  queued_races: () => 'with `fifo`, the purchases of one process take turns, so the lock was not tested. ' +
+    'Use another RETRY, or start the server with --servers 2',
+  collisions: () => 'no purchase met another, so the lock was not tested. Raise DELAY or VUS',
+};
+
 /** What a crossed threshold means, by metric, most important first. */
 const REASONS = {
   units_oversold: (n) => `${n} oversold`,
@@ -34,7 +40,7 @@ const REASONS = {
   deadlocks: (n) => `${counted(n, 'cart')} waited a whole TTL for a lock, as in a deadlock`,
   recoveries: (n, threshold) => `the next purchase succeeded in time after ${n} of ${counted(Number(threshold.split('==')[1]), 'crash', 'crashes')}`,
   recovery_time: (time) => `recovery took ${ms(time, ' ms')}`,
-  audits_ok: (_, __, ledger) => (ledger ? 'audit failed' : 'the ledger was not read'),
+  audits_ok: (_, __, { ledger }) => (ledger ? 'audit failed' : 'the ledger was not read'),
   sold_share: (ratio, threshold) => {
     const limit = Number(threshold.split('>=')[1]);
     return `${shareBelow(ratio, limit)} of clients ` +
@@ -45,7 +51,10 @@ const REASONS = {
   slow_purchases: (n) => counted(n, 'slow purchase'),
   dropped_iterations: (n) => counted(n, 'dropped iteration'),
   units_sold: (n) => `${n ?? 'none'} sold`,
-  checks: (ratio) => `${percent(1 - ratio)} of checks failed`,
+  checks: (ratio, _, { checks }) => {
+    const names = checks.filter(({ fails }) => fails > 0).map(({ name }) => `"${name}"`);
+    return `${percent(1 - ratio)} of checks failed: ${[...new Set(names)].join(', ')}`;
+  },
   ttl_violations: (n) => counted(n, 'TTL violation'),
   expiry_tested: () => 'no expiry was put to the test',
   outages_survived: () => NO_RECOVERY,
@@ -64,8 +73,19 @@ function doubtOf({ metric }) {
   return DOUBTS[name]?.(lock);
 }
 
+/**
+ * Whether the run failed only because k6 had too few VUs, which is no result about the server.
+ * @param {object} metrics
+ * @param {?{cause: string}} [bottleneck]
+ * @returns {boolean}
+ */
+export function lackedOnlyVus(metrics, bottleneck) {
+  return bottleneck?.cause === 'generator' &&
+    thresholdsOf(metrics).every((it) => it.ok || it.metric === 'dropped_iterations' || doubtOf(it));
+}
+
 /** The crossed thresholds in words. */
-export function reasonsOf(crossed, metrics) {
+function reasonsOf(crossed, metrics, checks) {
   const { ledger } = factsOf(metrics);
   const order = Object.keys(REASONS);
   // Too few overlaps are a reason for INCONCLUSIVE, and never one for FAIL.
@@ -76,7 +96,7 @@ export function reasonsOf(crossed, metrics) {
       return { name, rank: order.length, text: `${metric} is ${cellOf(value)}, expected ${threshold}` };
     }
     const where = tags ? ` (${tags.replace(/:/g, '=')})` : '';
-    return { name, rank: order.indexOf(name), text: REASONS[name](value, threshold, ledger) + where };
+    return { name, rank: order.indexOf(name), text: REASONS[name](value, threshold, { ledger, checks }) + where };
   });
   // Omit what follows from an oversell, or from lost updates.
   const has = (metric) => all.some(({ name }) => name === metric);
@@ -143,20 +163,20 @@ function plannedSeconds() {
  * `untested` says what a pass has not shown.
  */
 export function verdictOf({ metrics, state }, {
-  crossed, measured, load, bottleneck, abortCause, passed, failed, inconclusive, untested,
+  crossed, checks, measured, isLoad, bottleneck, abortCause, passed, failed, inconclusive, untested,
 }) {
   const count = (name) => statistic(metrics, name, {}, 'count');
   if (abortCause || count('aborts') > 0) return `ABORTED: ${abortCause || 'see k6\'s log for the cause'}`;
-  const doubt = crossed?.length > 0 && inconclusive?.(reasonsOf(crossed, metrics));
+  const doubt = crossed?.length > 0 && inconclusive?.(reasonsOf(crossed, metrics, checks));
   if (doubt) return `INCONCLUSIVE: ${doubt}`;
   if (!measured && count('exceptions') === 0) return `FAIL: ${NOTHING_MEASURED}`;
   if (!crossed) return NOTHING_JUDGED;
   const limit = bottleneck ? `; limited by ${bottleneck.name}` : '';
   if (crossed.length > 0) {
     if (crossed.every(doubtOf)) return `INCONCLUSIVE: ${doubtOf(crossed.at(-1))}`;
-    const reasons = reasonsOf(crossed, metrics);
+    const reasons = reasonsOf(crossed, metrics, checks);
     if (lackedOnlyVus(metrics, bottleneck)) return `INCONCLUSIVE: ${reasons}${limit}`;
-    const unserved = load && !crossed.some(({ metric }) => metric === 'sold_share') ? turnedAwayOf(metrics) : '';
+    const unserved = isLoad && !crossed.some(({ metric }) => metric === 'sold_share') ? turnedAwayOf(metrics) : '';
     return `FAIL: ${failed ? failed(reasons) : reasons}${unserved}${limit}`;
   }
   const [ranS, plannedS] = [state.testRunDurationMs / 1000, plannedSeconds()];

@@ -79,48 +79,33 @@ spec:
                 name: load-tests-lib
                 items:
                   - {key: arrivals.js, path: lib/arrivals.js}
-                  - {key: bottleneck.js, path: lib/bottleneck.js}
+                  - {key: capacity.js, path: lib/capacity.js}
                   - {key: client.js, path: lib/client.js}
-                  - {key: columns.js, path: lib/columns.js}
+                  - {key: comparison.js, path: lib/comparison.js}
                   - {key: config.js, path: lib/config.js}
                   - {key: endpoint-verdict.js, path: lib/endpoint-verdict.js}
                   - {key: endpoint.js, path: lib/endpoint.js}
-                  - {key: errors.js, path: lib/errors.js}
-                  - {key: evidence.js, path: lib/evidence.js}
                   - {key: exchange.js, path: lib/exchange.js}
                   - {key: facts.js, path: lib/facts.js}
-                  - {key: herd.js, path: lib/herd.js}
                   - {key: html.js, path: lib/html.js}
                   - {key: junit.js, path: lib/junit.js}
-                  - {key: load-flags.js, path: lib/load-flags.js}
                   - {key: metrics.js, path: lib/metrics.js}
-                  - {key: min-sold.js, path: lib/min-sold.js}
-                  - {key: mistakes.js, path: lib/mistakes.js}
                   - {key: parameters.js, path: lib/parameters.js}
-                  - {key: paths.js, path: lib/paths.js}
                   - {key: placeholders.js, path: lib/placeholders.js}
-                  - {key: policies.js, path: lib/policies.js}
                   - {key: products.js, path: lib/products.js}
                   - {key: race-load.js, path: lib/race-load.js}
-                  - {key: race-summary.js, path: lib/race-summary.js}
-                  - {key: race-work.js, path: lib/race-work.js}
+                  - {key: race.js, path: lib/race.js}
                   - {key: response-bodies.js, path: lib/response-bodies.js}
+                  - {key: results.js, path: lib/results.js}
                   - {key: run.js, path: lib/run.js}
                   - {key: sale-rule.js, path: lib/sale-rule.js}
                   - {key: sales-count.js, path: lib/sales-count.js}
-                  - {key: schedule.js, path: lib/schedule.js}
-                  - {key: server-waits.js, path: lib/server-waits.js}
-                  - {key: settings.js, path: lib/settings.js}
-                  - {key: start.js, path: lib/start.js}
                   - {key: strategies.js, path: lib/strategies.js}
                   - {key: summary.js, path: lib/summary.js}
                   - {key: text.js, path: lib/text.js}
-                  - {key: throughput.js, path: lib/throughput.js}
-                  - {key: untested.js, path: lib/untested.js}
                   - {key: users-file.js, path: lib/users-file.js}
                   - {key: variable-names.js, path: lib/variable-names.js}
                   - {key: verdicts.js, path: lib/verdicts.js}
-                  - {key: winner.js, path: lib/winner.js}
   # The pod that starts the runners.
   starter:
     automountServiceAccountToken: "false"

@@ -1,182 +1,193 @@
-//! A summary names a bottleneck only from a measurement of it.
+//! A summary names the cause that was planted in a real server, and none without a measurement.
+//!
+//! Each planted wait lasts hundreds of milliseconds, so that it outweighs a busy machine.
 
+use std::time::Duration;
+
+use nix::sys::signal::Signal;
 use serde_json::{Value, json};
+use tokio::time;
 
 use super::stub_servers::{Behaviour, Purchase, Stub};
 use crate::support::{
+    backends::Backends,
     cpu_budget::{Share, reserve},
-    k6::{answer, k6},
+    k6::{Run, Running, answer, k6},
+    locklab_server::Server,
 };
 
-const POOL_WAIT: &str = "locklab_pool_wait_seconds_sum{backend=\"postgres\"}";
+const SCRIPT: &str = "high-load-test.js";
 
-/// A server with the stock in PostgreSQL, whose purchases each add 1,000 to these series.
-fn server_with(outcome: &str, wait_ms: u32, contended: bool, series: &[&str]) -> Value {
-    let mut response = answer();
-    response["strategies"][0]["store"] = json!("postgres");
-    response["outcome"] = json!(outcome);
-    response["wait_ms"] = json!(wait_ms);
-    response["contended"] = json!(contended);
-    let growing: String = series.iter().flat_map(|name| [name, " {request}000\n"]).collect();
-    let constant = "locklab_pool_wait_seconds_sum{backend=\"postgres-locks\"} 0\n";
-    response["metrics"] =
-        json!(format!("locklab_purchases_total {{request}}\n{constant}{growing}"));
-    response
+fn words(variables: &str) -> Vec<&str> {
+    variables.split(' ').collect()
+}
+
+async fn load(server: &Server, variables: &str) -> Run {
+    k6(&server.url, SCRIPT, &words(variables)).await
+}
+
+/// Fails unless the JSON has this cause, the verdict ends with it, and the summary has this advice.
+#[track_caller]
+fn assert_named(run: Run, cause: &str, advice: &str) -> Run {
+    assert_eq!(run.report["bottleneck"], cause, "{}", run.text);
+    assert!(run.report["verdict"].as_str().unwrap().contains("; limited by "), "{}", run.text);
+    assert_eq!(run.report["locklab_bound"], cause == "cpu", "{}", run.text);
+    run.assert_output(advice)
 }
 
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
-async fn each_cause_needs_its_own_evidence() {
-    const POOL_TIMEOUTS: &str = "locklab_pool_timeouts_total{backend=\"postgres\"}";
-    const UNUSED_POOL_WAIT: &str = "locklab_pool_wait_seconds_sum{backend=\"mysql\"}";
-    const LAGGING_HOLDS: [&str; 3] = [
-        "locklab_lock_hold_seconds_count{lock=\"safe\"}",
-        "locklab_lock_hold_seconds_sum{lock=\"safe\"}",
-        "locklab_lock_hold_lag_seconds_sum{lock=\"safe\"}",
-    ];
+async fn a_saturated_lock_is_named_and_a_healthy_run_after_it_has_no_bottleneck() {
     let _cpu = reserve(Share::Core).await;
-    for (outcome, wait_ms, contended, series, expected) in [
-        ("sold", 60_000, true, &[][..], Some("lock")),
-        ("sold", 0, true, &[], None),
-        ("sold", 60_000, false, &[], None),
-        ("sold", 60_000, false, &[POOL_WAIT], Some("pool")),
-        ("sold", 60_000, true, &[POOL_WAIT], Some("pool")),
-        ("sold", 60_000, false, &[UNUSED_POOL_WAIT], None),
-        ("sold", 60_000, true, &LAGGING_HOLDS, Some("cpu")),
-        ("sold", 0, false, &LAGGING_HOLDS, None),
-        ("busy", 0, true, &[], Some("lock")),
-        ("busy", 0, false, &[], None),
-        ("busy", 0, false, &[POOL_TIMEOUTS], Some("pool")),
-    ] {
-        let response = server_with(outcome, wait_ms, contended, series);
-        let stub = Stub::with_purchases(&response, |_| Purchase::Slow(10)).await;
-        let load = ["--vus=1", "--iterations=2", "PRODUCTS=1", "P95_MS=1"];
-        let run = k6(&stub.url, "high-load-test.js", &load).await.assert_verdict("FAIL: latency");
-        assert_eq!(run.report["bottleneck"].as_str(), expected, "{response}: {}", run.text);
-        assert_eq!(run.text.contains("; limited by "), expected.is_some(), "{}", run.text);
-        assert_eq!(run.text.contains("--postgres-pool-size"), expected == Some("pool"));
-    }
+    let server = Server::start(&[]);
+    let hot = "--vus=6 --iterations=12 PRODUCTS=1 DELAY=400ms RETRY=notify WAIT=50s TTL=60s";
+    let run = assert_named(load(&server, hot).await, "lock", "Shorten the critical section");
+    let run = run.assert_output("\nWhere the time went: lock ").assert_output("12 purchases under");
+    let time = &run.report["time_ms"];
+    assert!(time["lock"].as_f64() > time["work"].as_f64(), "{time}");
+    assert!(time["work"].as_f64() >= Some(400.0) && time["retry"] == 0, "{time}");
+
+    let calm = "ARRIVALS=even RATE=2 DURATION=2s PRODUCTS=5 DELAY=1s TTL=60s P99_MS=60000";
+    let run = load(&server, calm).await.assert_exit_code(0);
+    let run = run.assert_output("\nWhere the time went: work ");
+    assert_eq!(run.report["bottleneck"], Value::Null, "{}", run.text);
+    assert_eq!(run.report["time_ms"]["lock"], 0, "{}", run.text);
 }
 
-/// Purchases wait for a connection, and for longer behind each other.
-#[tokio::test]
-async fn only_a_saturated_lock_comes_before_a_full_pool() {
-    let _cpu = reserve(Share::Core).await;
-    for (hold_ms, expected) in [(0, "pool"), (600_000, "lock")] {
-        let mut response = server_with("sold", 9_000_000, true, &[POOL_WAIT]);
-        response["hold_ms"] = json!(hold_ms);
-        let stub = Stub::start(&response).await;
-        let load = ["--vus=1", "--iterations=2", "PRODUCTS=1"];
-        let run = k6(&stub.url, "high-load-test.js", &load).await;
-        assert_eq!(run.report["bottleneck"], expected, "{}", run.text);
-    }
-}
-
-/// Each purchase waits for a minute, and gets the lock with its last retry.
-#[tokio::test]
-async fn lock_that_retries_often_find_free_is_not_blamed() {
-    let _cpu = reserve(Share::Core).await;
-    let run = async |policy, retries: u32| {
-        let mut response = server_with("sold", 60_000, true, &[]);
-        response["retries"] = json!(retries);
-        response["hold_ms"] = json!(0.001);
-        let stub = Stub::start(&response).await;
-        let load = ["--vus=1", "--iterations=2", "PRODUCTS=1", policy];
-        k6(&stub.url, "high-load-test.js", &load).await.report["bottleneck"].clone()
-    };
-    let found = tokio::join!(run("RETRY=fixed", 3), run("RETRY=fixed", 12), run("RETRY=notify", 3));
-    assert_eq!(found, (json!("retry_delay"), json!("lock"), json!("lock")));
-}
-
-/// Each client gives up after a second, during which its VU can send no other.
+/// The lock is wanted for 40% of the time, and a client that finds it held sleeps for a second.
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
-async fn unsent_clients_need_more_vus_and_no_longer_wait() {
+async fn a_long_poll_is_named() {
     let _cpu = reserve(Share::Core).await;
-    let response = server_with("busy", 1_000, true, &[]);
-    let queueing = |number| Purchase::Slow(if number == 0 { 1 } else { 1_000 });
-    let stub = Stub::with_purchases(&response, queueing).await;
-    let load = [
-        "RATE=20",
-        "DURATION=2s",
-        "VUS=8",
-        "PRODUCTS=1",
-        "RETRY=notify",
-        "WAIT=1s",
-        "ARRIVALS=even",
-    ];
-    let run = k6(&stub.url, "high-load-test.js", &load).await.assert_output("raise VUS");
-    assert!(!run.text.contains("raise WAIT"), "{}", run.text);
+    let polling =
+        "RATE=8 DURATION=10s PRODUCTS=2 DELAY=100ms RETRY=fixed BASE=1s TTL=60s P95_MS=500";
+    let run = load(&Server::start(&[]), &format!("{polling} VUS=100")).await;
+    assert_named(run, "retry_delay", "`RETRY=notify`");
 }
 
-/// One VU cannot keep up with purchases that take 500 ms.
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
-async fn too_few_vus_are_no_break() {
+async fn version_conflicts_are_named() {
     let _cpu = reserve(Share::Core).await;
-    let stub = Stub::with_purchases(&answer(), |_| Purchase::Slow(500)).await;
-    let ramp =
-        ["MAX_RATE=100", "DURATION=4s", "VUS=1", "PRODUCTS=1", "SLOW_MS=60000", "ARRIVALS=even"];
-    let run = k6(&stub.url, "breakpoint-test.js", &ramp).await;
-    let run = run.assert_crossed_only(&["dropped_iterations"]).assert_verdict("INCONCLUSIVE: ");
-    assert_eq!(run.report["bottleneck"], "generator", "{}", run.text);
-    assert_eq!(run.report["broke"], Value::Null, "{}", run.text);
+    let hot = "--vus=6 --iterations=24 PRODUCTS=1 DELAY=400ms LOCK=optimistic";
+    assert_named(load(&Server::start(&[]), hot).await, "conflicts", "`LOCK=atomic`");
 }
 
-/// The stub serves five purchases and then hangs, so k6 runs out of VUs after four seconds.
+/// No two purchases want the same product.
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
-async fn breakpoint_blames_the_lock_only_if_purchases_wait_for_it() {
+async fn a_small_pool_is_named() {
     let _cpu = reserve(Share::Core).await;
-    let run = async |wait_ms: u32| {
-        let response = server_with("sold", wait_ms, true, &[]);
-        let hanging = |number| if number < 5 { Purchase::Slow(1) } else { Purchase::Silent };
-        let stub = Stub::with_purchases(&response, hanging).await;
-        let ramp = ["MAX_RATE=100", "DURATION=20s", "VUS=40", "PRODUCTS=1", "ARRIVALS=even"];
-        k6(&stub.url, "breakpoint-test.js", &ramp).await.assert_crossed("dropped_iterations")
-    };
-    let (waiting, idle) = tokio::join!(run(60_000), run(0));
-    let waiting =
-        waiting.assert_verdict("FAIL: broke at ").assert_output("limited by the `safe` lock");
-    let rate = waiting.report["reached_rate"].as_f64().unwrap();
-    assert!(rate > 0.0 && rate <= 5.0, "{}", waiting.text);
-    assert_eq!(idle.assert_verdict("FAIL: broke at ").report["lock_bound"], false);
+    let backends = Backends::with_postgres().await;
+    let server = backends.server(&["--postgres-pool-size=2"]);
+    server.wait_until_available("postgres-row").await;
+    let spread = "--vus=8 --iterations=16 PRODUCTS=16 DELAY=400ms LOCK=postgres-row WAIT=50s";
+    assert_named(load(&server, spread).await, "pool", "--postgres-pool-size");
 }
 
-/// In the stub's metrics, each turn takes very long, no time, or 10 ms of a latency of 500 ms. A
-/// proxy may hide the metric, or the route.
+/// Each update keeps its row for 200 ms, and the others keep the whole pool while they wait for it.
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
-async fn load_tests_say_if_locklab_was_the_limit() {
+async fn a_hot_row_is_named_instead_of_the_pool() {
     let _cpu = reserve(Share::Core).await;
-    let load = ["DURATION=1s", "RATE=3", "SPIKE_RATE=4", "MAX_RATE=9", "VUS=30", "PRODUCTS=1"];
-    let limits = ["P95_MS=60000", "P99_MS=60000", "SLOW_MS=60000", "ARRIVALS=even"];
-    let run = async |script, sum: Option<&str>, missing| {
-        let mut response = answer();
-        if let Some(sum) = sum {
-            let name = "locklab_scheduler_wait_seconds";
-            let counts = format!("{name}_count {{request}}\nlocklab_purchases_total {{request}}");
-            response["metrics"] = json!(format!("{name}_sum {sum}\n{counts}\n"));
+    let backends = Backends::with_postgres().await;
+    let server = backends.server(&["--postgres-pool-size=6"]);
+    server.wait_until_available("postgres-atomic").await;
+    let slow = "CREATE FUNCTION slow() RETURNS trigger LANGUAGE plpgsql \
+                AS 'BEGIN PERFORM pg_sleep(0.2); RETURN NEW; END'; \
+                CREATE TRIGGER slow AFTER UPDATE ON locklab_products \
+                FOR EACH ROW EXECUTE FUNCTION slow()";
+    backends.postgres.run(slow).await;
+    let hot = "--vus=12 --iterations=30 PRODUCTS=1 LOCK=postgres-atomic WAIT=50s";
+    let run = assert_named(load(&server, hot).await, "hot_row", "more products");
+    assert!(!run.text.contains("--postgres-pool-size"), "{}", run.text);
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_distant_backend_is_named() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&["--latency=redis=250ms"]);
+    let calm = "ARRIVALS=even RATE=2 DURATION=2s PRODUCTS=5 VUS=10 TTL=60s P95_MS=500";
+    let run = load(&server, calm).await.assert_crossed_only(&["purchase_latency"]);
+    assert_named(run, "backend", "Move the backend closer");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_dead_holder_is_named() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&[]);
+    server.reset("sale", 100).await;
+    server.post("/purchase?product=sale&ttl=10m&fault=crash@after-acquire").await.with_status(500);
+    let blocked = "PRODUCT=sale PRODUCTS=1 ARRIVALS=even RATE=5 DURATION=2s";
+    let run = load(&server, blocked).await.assert_crossed("sold_share");
+    let run = assert_named(run, "dead_holder", "Lower `TTL`");
+    assert!(!run.text.contains("critical section"), "{}", run.text);
+}
+
+/// The server runs for 10 ms at a time, as under a container's CPU quota. Its purchases want one
+/// lock, for which they then wait far longer than for the CPU.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_lack_of_cpu_is_named_instead_of_the_lock() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&[]);
+    let hot = words("--vus=20 --duration=5s PRODUCTS=1 RETRY=notify WAIT=25s TTL=60s");
+    let throttle = async {
+        loop {
+            server.signal(Signal::SIGSTOP);
+            time::sleep(Duration::from_millis(150)).await;
+            server.signal(Signal::SIGCONT);
+            time::sleep(Duration::from_millis(10)).await;
         }
-        let slow = Behaviour { purchase: |_| Purchase::Slow(500), missing, ..Behaviour::default() };
-        let stub = Stub::with(&response, slow).await;
-        let run = k6(&stub.url, script, &[&load[..], &limits].concat()).await;
-        let is_named = run.report["verdict"].as_str().unwrap().contains("Locklab's CPU");
-        assert_eq!(run.report["locklab_bound"] == true, is_named, "{}", run.text);
-        assert!(!run.crossed().contains(&"http_req_failed"), "{}", run.text);
-        run.report["locklab_bound"].as_bool()
     };
-    for script in ["high-load-test.js", "breakpoint-test.js", "spike-test.js"] {
-        let bounds = tokio::join!(run(script, Some("{request}000"), &[]), run(script, None, &[]));
-        assert_eq!(bounds, (Some(true), None), "{script}");
+    let run = tokio::select! {
+        run = Running::start(&server.url, SCRIPT, &hot).wait() => run,
+        never = throttle => never,
+    };
+    server.signal(Signal::SIGCONT);
+    assert_named(run, "cpu", "--servers");
+}
+
+/// One VU cannot keep up with purchases that take a second.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn too_few_vus_are_named_and_are_no_break() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&[]);
+    let few = "ARRIVALS=even DURATION=4s VUS=1 DELAY=1s PRODUCTS=5 TTL=60s P99_MS=60000";
+    let run = load(&server, &format!("{few} RATE=10")).await;
+    let run = run.assert_crossed_only(&["dropped_iterations"]).assert_verdict("INCONCLUSIVE: ");
+    assert_named(run, "generator", "`VUS=");
+    let ramp = format!("{few} MAX_RATE=100 SLOW_MS=60000");
+    let run = k6(&server.url, "breakpoint-test.js", &words(&ramp)).await;
+    let run = assert_named(run.assert_verdict("INCONCLUSIVE: "), "generator", "`VUS=");
+    assert_eq!((&run.report["broke"], &run.report["lock_bound"]), (&Value::Null, &json!(false)));
+}
+
+/// Every response looks like a long wait for the lock, but a proxy hides the server's measurements.
+#[tokio::test]
+async fn without_the_reply_of_the_server_nothing_is_guessed() {
+    let _cpu = reserve(Share::Core).await;
+    let mut response = answer();
+    response["wait_ms"] = json!(60_000);
+    let purchase = |_| Purchase::Slow(10);
+    let hidden = Behaviour { purchase, missing: &["/bottleneck"], ..Behaviour::default() };
+    let stub = Stub::with(&response, hidden).await;
+    let run = k6(&stub.url, SCRIPT, &words("--vus=1 --iterations=2 PRODUCTS=1 P95_MS=1")).await;
+    let run = run.assert_crossed_only(&["purchase_latency"]);
+    for member in ["bottleneck", "time_ms", "locklab_bound"] {
+        assert_eq!(run.report.get(member), Some(&Value::Null), "{member}");
     }
-    for sum in ["0", "{request}e-2"] {
-        assert_eq!(run("high-load-test.js", Some(sum), &[]).await, Some(false), "{sum}");
-    }
-    assert_eq!(run("high-load-test.js", None, &["/metrics"]).await, None);
+    assert!(!run.text.contains("limited by") && !run.text.contains("time went"), "{}", run.text);
 }

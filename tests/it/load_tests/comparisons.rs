@@ -4,6 +4,7 @@ use std::{collections::BTreeSet, fs};
 
 use locklab_locks::wait::RetryPolicy;
 use locklab_shop::registry::Definition;
+use serde_json::json;
 use strum::VariantArray;
 
 use crate::{
@@ -12,7 +13,7 @@ use crate::{
         cpu_budget::{Share, reserve},
         k6::{inspect, k6, oversold},
         locklab_server::Server,
-        repository::root,
+        repository::ROOT,
     },
 };
 
@@ -68,28 +69,23 @@ async fn strategy_comparison_checks_guarantees() {
         .assert_verdict("FAIL: `safe` oversold 1\n");
 }
 
-/// A comparison would abort at a guarantee that the scripts do not know.
+/// The scripts need this list before their first request.
 #[tokio::test]
-async fn scripts_know_every_guarantee() {
+async fn the_strategies_of_the_scripts_are_those_of_the_server() {
     let _cpu = reserve(Share::Core).await;
-    let server = Server::start(&[]);
-    let lib = root().join("load-tests/lib");
-    let lib = lib.display();
     let script = format!(
-        "import {{ listStrategies }} from '{lib}/client.js';
-         import {{ promisesExact }} from '{lib}/strategies.js';
-         export default () => listStrategies().forEach((it) => {{
-           console.log(`<${{it.name}}> ${{promisesExact(it, {{ workOutlastsTtl: false }})}}`);
-         }});"
+        "import {{ STANDARD }} from '{ROOT}/load-tests/lib/strategies.js';
+         export default () => {{}};
+         export const handleSummary = () => (
+           {{ [__ENV.SUMMARY_JSON]: JSON.stringify(Object.entries(STANDARD)) }}
+         );"
     );
     let folder = tempfile::tempdir().unwrap();
-    let path = folder.path().join("guarantees.js");
+    let path = folder.path().join("strategies.js");
     fs::write(&path, script).unwrap();
-    let run = k6(&server.url, path.to_str().unwrap(), &[]).await.assert_exit_code(0);
-    for strategy in Definition::standard() {
-        let line = format!("<{}> {}", strategy.name, strategy.name != "none");
-        assert!(run.text.contains(&line), "{line}: {}", run.text);
-    }
+    let run = k6("http://127.0.0.1:1", path.to_str().unwrap(), &[]).await.assert_exit_code(0);
+    let expected = Definition::standard().map(|it| (it.name, (it.exclusion, it.store)));
+    assert_eq!(run.report, json!(Vec::from_iter(expected)));
 }
 
 #[tokio::test]

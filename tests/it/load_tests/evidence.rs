@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::stub_servers::Stub;
 use crate::support::{
     cpu_budget::{Share, reserve},
-    k6::{answer, k6, stub_response},
+    k6::{ABORTED, answer, k6},
     locklab_server::Server,
 };
 
@@ -17,6 +17,7 @@ fn without_collisions(lock: &str) -> Value {
     let mut response = answer();
     response["strategies"][0]["name"] = json!(lock);
     response["contended"] = json!(false);
+    response["tested"] = json!(if lock == "none" { "race_missed" } else { "no_overlap" });
     response
 }
 
@@ -58,20 +59,34 @@ async fn a_race_needs_a_collision_but_a_load_does_not() {
     run.assert_exit_code(0).assert_output("no purchase was blocked");
 }
 
-/// Neither has a lock that a purchase could find held.
+/// One client buys at a time, so nothing collides. Without a history, the scripts still know what
+/// follows from the strategy.
 #[tokio::test]
-async fn a_version_check_needs_a_conflict_and_an_atomic_write_nothing() {
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn only_an_atomic_write_needs_no_collision() {
     let _cpu = reserve(Share::Core).await;
-    for (lock, step, verdict) in
-        [("optimistic", "read", "INCONCLUSIVE"), ("atomic", "take", "PASS")]
-    {
-        let mut response = stub_response(&[(lock, true)]);
-        response["strategies"][0]["steps"] = json!([step]);
-        response.as_object_mut().unwrap().remove("contended");
-        let stub = Stub::start(&response).await;
-        let run = k6(&stub.url, "oversell-test.js", &[&format!("LOCK={lock}"), "VUS=2"]).await;
-        run.assert_verdict(verdict);
+    for history in [&[][..], &["--history=0"]] {
+        let server = Server::start(history);
+        for (lock, verdict, has_caveat) in [
+            ("LOCK=optimistic", "PASS", true),
+            ("LOCK=atomic", "PASS", false),
+            ("LOCK=none", "INCONCLUSIVE: `none`", false),
+        ] {
+            let load = [lock, "--vus=1", "--iterations=2", "PRODUCTS=1", "P99_MS=60000"];
+            let run = k6(&server.url, "high-load-test.js", &load).await.assert_verdict(verdict);
+            assert_eq!(run.text.contains("the lock was not tested"), has_caveat, "{}", run.text);
+        }
     }
+}
+
+#[tokio::test]
+async fn a_server_that_gives_no_codes_is_rejected() {
+    let _cpu = reserve(Share::Core).await;
+    let mut response = answer();
+    response["strategies"][0]["guarantee"].take();
+    let run = k6(&Stub::start(&response).await.url, "oversell-test.js", &["VUS=2"]).await;
+    run.assert_exit_code(ABORTED).assert_output("use the scripts that came with this server");
 }
 
 /// All 40 connections reach the same one of two processes once in 2^39 runs.
@@ -82,6 +97,7 @@ async fn fifo_needs_a_second_process() {
     let _cpu = reserve(Share::Core).await;
     for (flags, verdict) in [
         (&[][..], "INCONCLUSIVE: with `fifo`"),
+        (&["--history=0"], "INCONCLUSIVE: with `fifo`"),
         (&["--servers=2"], "PASS"),
         (&["--servers=2", "--history=0"], "PASS"),
     ] {

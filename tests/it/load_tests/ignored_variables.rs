@@ -39,7 +39,7 @@ async fn variables_of_other_programs_are_named() {
 async fn a_setting_under_the_wrong_name_stops_the_run() {
     let _cpu = reserve(Share::Core).await;
     let mut response = answer();
-    response["added"] = json!([{"name": "unlink"}]);
+    response["added"] = json!([{"name": "unlink", "guarantee": "exact"}]);
     let stub = Stub::start(&response).await;
     for (script, variable, meant) in [
         ("oversell-test.js", "STRATEGY=none", "LOCK"),

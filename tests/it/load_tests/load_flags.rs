@@ -80,9 +80,9 @@ async fn every_other_script_says_that_it_has_its_own_scenarios() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
     let flags = ["--duration=1s", "PRODUCT=p", "STOCK=1", "URL=http://127.0.0.1:1/"];
-    for (path, source) in repository::files("load-tests", "js") {
+    for (path, _) in repository::files("load-tests", "js") {
         let script = path.trim_start_matches("load-tests/");
-        if !script.contains('/') && !source.contains("followsScenario") {
+        if !script.contains('/') && !["oversell-test.js", "high-load-test.js"].contains(&script) {
             let run = k6(&server.url, script, &flags).await.assert_exit_code(ABORTED);
             run.assert_output("this script has its own scenarios");
         }

@@ -91,6 +91,7 @@ async fn the_verdict_and_the_samples_say_what_happened() {
     };
     let mut rejected = answer();
     rejected["outcome"] = json!("fenced");
+    rejected["tested"] = json!("mistake_not_exposed");
     let rejected = run(rejected).await.assert_crossed_only(&["mistake_overlaps"]);
     rejected.assert_verdict("INCONCLUSIVE: none oversold, because the data store rejected 2 stale");
 

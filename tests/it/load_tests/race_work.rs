@@ -4,6 +4,7 @@ use std::fs;
 
 use tempfile::TempDir;
 
+use super::purchase_gate::overlapping;
 use crate::support::{
     cpu_budget::{Share, reserve},
     k6::{ABORTED, k6},
@@ -38,6 +39,18 @@ async fn every_strategy_gets_the_same_work_unless_that_could_fail_it() {
         let is_missed = work_ms == 1 && verdict.starts_with("INCONCLUSIVE: no purchase met");
         assert!(verdict.starts_with("PASS") || is_missed, "{settings}: {verdict}");
     }
+}
+
+/// Every client has read the stock before the first one writes it, so all were sent at once.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_large_race_needs_only_a_hundred_vus() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&[]);
+    let run = overlapping(&server, 250, "oversell-test.js", &["LOCK=none", "VUS=250"]).await;
+    let run = run.assert_verdict("FAIL: 249 oversold\n").assert_output("250 concurrent clients");
+    assert_eq!(run.report["metrics"]["vus_max"]["values"]["max"], 100, "{}", run.text);
 }
 
 /// `k6 run --once` does this to a script's scenario, from k6 2.3 on.

@@ -12,7 +12,7 @@ use crate::support::{
 async fn throughput(time: &str, work_s: f64) -> f64 {
     let script = format!(
         "import exec from 'k6/execution';
-         import {{ Throughput }} from '{ROOT}/load-tests/lib/throughput.js';
+         import {{ Throughput }} from '{ROOT}/load-tests/lib/capacity.js';
          const throughput = new Throughput('responses');
          const plan = {{ plannedS: 10, workS: {work_s}, isClosed: false }};
          export default () => {{

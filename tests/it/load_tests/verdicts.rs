@@ -28,7 +28,7 @@ async fn an_iteration_that_throws_fails_the_run() {
     k6(&stub.url, "verdict.js", &["PRODUCT=sale"]).await.assert_crossed("exceptions");
 }
 
-/// `guarded` counts exceptions, and `allOf` adds the threshold on them.
+/// `guarded` counts exceptions, and `allOf` adds the threshold on them, as each `options` does.
 #[test]
 fn every_scenario_function_is_guarded() {
     let hooks = ["function setup(", "function teardown(", "function handleSummary("];
@@ -39,7 +39,8 @@ fn every_scenario_function_is_guarded() {
             let is_harmless = harmless.iter().any(|it| export.contains(it));
             assert!(is_harmless || export.contains(" guarded("), "{path}: {export}");
         }
-        assert_eq!(text.contains(" guarded("), text.contains("allOf("), "{path}");
+        let has_threshold = text.contains("allOf(") || text.contains(".options({");
+        assert_eq!(text.contains(" guarded("), has_threshold, "{path}");
     }
 }
 

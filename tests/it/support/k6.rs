@@ -206,13 +206,14 @@ pub fn stub_response(strategies: &[(&str, bool)]) -> Value {
         let reason = "<no> node";
         json!({
             "name": name, "expected": "exact", "available": available, "reason": reason,
-            "steps": ["acquire"],
+            "steps": ["acquire"], "exclusion": "lease", "guarantee": "exact", "correct": true,
+            "correct_after_ttl": true,
         })
     };
     let strategies: Vec<Value> = strategies.iter().map(strategy).collect();
     json!({
         "strategies": strategies, "outcome": "sold", "retries": 0, "wait_ms": 0, "ok": true,
         "ttl_violated": false, "initial": 1, "sold": 1, "oversold": 0, "lost_updates": 0,
-        "contended": true,
+        "contended": true, "tested": "yes",
     })
 }

@@ -1,0 +1,166 @@
+// The steps of high-load-test.js: a constant load, its throughput, and its summary.
+
+import exec from 'k6/execution';
+import { Counter, Gauge } from 'k6/metrics';
+
+import { IS_POISSON, MIN_SOLD, Shop, latencyLimits } from './arrivals.js';
+import { purchaseParams, receiptOf } from './client.js';
+import { isSet, markUnused } from './config.js';
+import { factsOf, statistic } from './facts.js';
+import { internal, isDecided } from './metrics.js';
+import { summaryOfOne } from './results.js';
+import { flagLoad, loadText } from './run.js';
+import { cellOf, ms } from './text.js';
+import { salesUnderLoadOf } from './verdicts.js';
+
+export { MIN_SOLD, latencyLimits };
+
+/**
+ * @typedef {object} Plan
+ * @property {number} plannedS How long requests are sent. It is 0 for a load that counts iterations.
+ * @property {number} workS
+ * @property {boolean} isClosed
+ */
+
+/** A backlog lowers the throughput. The time that each purchase takes does not, and nor does a straggler. */
+export class Throughput {
+  /** @param {string} name What is counted, for the names of the metrics. */
+  constructor(name) {
+    this.lateName = `late_${name}`;
+    this.timesName = `${name}_seconds`;
+    this.late = internal(new Counter(this.lateName));
+    /** Its extremes are the times of the first response and of the last late one. */
+    this.times = internal(new Gauge(this.timesName));
+    this.isFirst = true;
+  }
+
+  /**
+   * Counts a response that has just arrived.
+   * @param {Plan} plan
+   */
+  count({ plannedS, workS, isClosed }) {
+    const time = (Date.now() - exec.scenario.startTime) / 1000;
+    if (this.isFirst || time > plannedS) this.times.add(time);
+    if (time > plannedS + (isClosed ? 0 : workS)) this.late.add(1);
+    this.isFirst = false;
+  }
+
+  /**
+   * @param {object} metrics
+   * @returns {number} Seconds from the start to the last response, if that came after the planned end.
+   */
+  lastS(metrics) {
+    return statistic(metrics, this.timesName, {}, 'max') ?? 0;
+  }
+
+  /**
+   * Two rates were really served: that of the responses that came in time, which omits stragglers, and that from the
+   * first response to the last, which omits the round trips to a distant store. A backlog lowers both.
+   * @param {object} metrics
+   * @param {number} responses
+   * @param {Plan} plan
+   * @returns {number} The higher one, per second.
+   */
+  perSecond(metrics, responses, { plannedS, isClosed }) {
+    if (responses === 0) return 0;
+    const inTime = plannedS > 0 ? (responses - statistic(metrics, this.lateName, {}, 'count')) / plannedS : 0;
+    const lastS = this.lastS(metrics);
+    // From the first of n responses to the last, there are only n − 1 intervals.
+    const spanS = isClosed || responses === 1 ? lastS
+      : (lastS - statistic(metrics, this.timesName, {}, 'min')) * responses / (responses - 1);
+    return Math.max(inTime, responses / Math.max(plannedS, spanS, 0.001));
+  }
+}
+
+/** @returns {?object} The load that k6's flags have set, if any. */
+function closedLoop() {
+  const load = flagLoad();
+  if (load) markUnused('ARRIVALS', 'RATE', 'DURATION', 'VUS');
+  return load;
+}
+
+export class ConstantLoad extends Shop {
+  /** @param {{rate: number, durationS: number, products: number, purchase: {lock_strategy: string}}} load */
+  constructor(load) {
+    super(load);
+    this.durationS = load.durationS;
+    /** The rate and the VUs that the scenario needs. */
+    this.iterationRate = this.schedule.iterationRate(load.rate);
+    this.vus = this.schedule.vus;
+    this.responses = new Throughput('responses');
+    this.sales = new Throughput('sales');
+  }
+
+  /**
+   * @param {{thresholds: object}} own The script's options.
+   * @returns {object}
+   */
+  options(own) {
+    // Thresholds on rates pass if nothing ran.
+    const thresholds = { iterations: ['count>0'], ...own.thresholds };
+    const unless = IS_POISSON && isSet('ARRIVALS') && 'ARRIVALS=poisson';
+    return super.options({ ...own, thresholds }, { followsScenario: true, unless });
+  }
+
+  /**
+   * @param {?object} load What `closedLoop` returned.
+   * @returns {Plan} A load that counts iterations has no planned end: it lasts until its last response.
+   */
+  planOf(load) {
+    if (!load) return { plannedS: this.durationS, workS: this.workS, isClosed: false };
+    return { plannedS: load.iterations ? 0 : load.durationS, workS: this.workS, isClosed: true };
+  }
+
+  /** @returns {import('./arrivals.js').Sale & {plan: Plan}} */
+  open() {
+    const plan = this.planOf(closedLoop());
+    // The clients of a closed loop collide on purpose.
+    return { ...super.open(), plan, hasDefault: !plan.isClosed };
+  }
+
+  /** @returns {object} The headers and tags of a request. */
+  params() {
+    return purchaseParams(this.order);
+  }
+
+  /**
+   * @param {object} sale
+   * @param {string} product
+   * @param {object} response
+   */
+  count(sale, product, response) {
+    const receipt = receiptOf(response);
+    this.countReceipt(sale, product, receipt);
+    if (isDecided(receipt.outcome)) this.responses.count(sale.plan);
+    if (receipt.outcome === 'sold') this.sales.count(sale.plan);
+  }
+
+  /**
+   * @param {object} data The argument of `handleSummary`.
+   * @returns {Record<string, string>}
+   */
+  summary(data) {
+    const { decided, outcomes, latency_ms: latency } = factsOf(data.metrics);
+    const load = closedLoop();
+    const plan = this.planOf(load);
+    // The run may have been stopped.
+    plan.plannedS = Math.min(plan.plannedS, data.state.testRunDurationMs / 1000);
+    const perSecond = (throughput, responses) => Math.round(10 * throughput.perSecond(data.metrics, responses, plan)) / 10;
+    const soldRate = perSecond(this.sales, outcomes.sold);
+    const rate = Math.max(soldRate, perSecond(this.responses, decided));
+    const percentiles = ['p50', 'p95', 'p99'].map((it) => `${it} ${cellOf(latency && ms(latency[it], ' ms'))}`);
+    const reached = `${rate} purchases/s${soldRate < rate ? ` (${soldRate}/s sold)` : ''}, ${percentiles.join(', ')}`;
+    const offered = load ? `${loadText(load)} in a closed loop` : `${this.rate} purchases/s for ${this.durationS} s`;
+    const loopNotes = load ? ['A closed loop slows down with the server, which hides tail latency. ' +
+      'For a constant arrival rate, use -e RATE=… -e DURATION=… instead of k6\'s flags.'] : [];
+    const ofOffered = load ? '' : `of ${this.rate}/s offered${IS_POISSON ? ' on average' : ''}; `;
+    return summaryOfOne(data, {
+      experiment: `high-load-test: ${offered}, ${this.about}`,
+      ...this.results(data, Math.max(plan.plannedS, this.responses.lastS(data.metrics)), loopNotes),
+      facts: { reached_rate: rate, sold_rate: soldRate },
+      more: [[], ['throughput', `${rate}/s`, `${ofOffered}${soldRate}/s sold`]],
+      passed: () => `${reached}; ${salesUnderLoadOf(data.metrics)}`,
+      failed: (reasons) => `${reasons}; reached ${reached}`,
+    });
+  }
+}

@@ -1,0 +1,248 @@
+// The summary of a run against Locklab: k6's figures, and what the server says of the lock and of the time.
+
+import { productPath, tryAddedLatency, tryBottleneck } from './client.js';
+import { LINK_URL, SHOWN_URL } from './config.js';
+import { ENOUGH, factsOf, statistic, thresholdsOf } from './facts.js';
+import { TESTED } from './metrics.js';
+import { allSettings } from './parameters.js';
+import { flagLoad, grafanaLink, runId } from './run.js';
+import { summary } from './summary.js';
+import { cellOf, counted, ms, percent } from './text.js';
+
+/** What a pass has not shown, by the audit's `tested`. */
+const CAVEATS = {
+  no_overlap: (locks) => `purchases never overlapped, so ${locks} not tested`,
+  unknown: (locks) => `${locks} not tested, as far as the records show`,
+  took_turns: (locks) => `${locks} not tested within a process, where \`fifo\` makes purchases take turns`,
+  one_process: (locks) => `${locks} not tested across processes`,
+};
+/** The thresholds that say whether an open model coped with its load. */
+const TARGETS = /^(purchase_latency|slow_purchases|sold_share|dropped_iterations)\b/;
+
+/**
+ * @typedef {object} Load What k6 knows of a sustained load.
+ * @property {number} products
+ * @property {number} vus
+ * @property {number} [rate] The highest that was offered. A closed loop has none.
+ *
+ * @typedef {object} Timing The reply of `/bottleneck`, for the strategy `lock`. Without one, only `lock` is there.
+ * @property {string} [lock]
+ * @property {?number} [purchases]
+ * @property {?Record<string, number>} [time_ms]
+ * @property {?{cause: string, name: string, evidence: string, advice: string}} [bottleneck]
+ * @property {?number} [scheduler_wait_ms]
+ * @property {?number} [scheduler_wait_share]
+ */
+
+/**
+ * Asks the server where the time went. Of several strategies, it asks about the one that dropped the most iterations.
+ * @param {object} data The argument of `handleSummary`.
+ * @param {Load} [load]
+ * @returns {Timing}
+ */
+export function timingOf({ metrics, setup_data: setup }, load) {
+  const droppedUnder = (tags) => statistic(metrics, 'dropped_iterations', tags, 'count');
+  const dropped = droppedUnder({});
+  const locks = Object.keys(setup?.totals ?? {});
+  locks.sort((a, b) => droppedUnder({ scenario: b }) - droppedUnder({ scenario: a }));
+  const [lock] = locks;
+  if (!setup?.totals?.[lock] || (locks.length > 1 && dropped === 0)) return {};
+  const targets = thresholdsOf(metrics).filter(({ metric }) => TARGETS.test(metric));
+  const isOpen = targets.length > 0 && !flagLoad();
+  const reply = tryBottleneck(lock, setup.totals[lock], {
+    ...load,
+    ...(isOpen && { met_target: targets.every(({ ok }) => ok), dropped }),
+  });
+  // Other scripts make their clients contend on purpose, and have a bottleneck only if their load fell behind.
+  return { lock, ...reply, ...(!load && dropped === 0 && { bottleneck: null }) };
+}
+
+/**
+ * @param {Timing} timing
+ * @returns {string[]} The line that says where the time went. It has the server's count, which includes other clients.
+ */
+function timeNotes({ lock, purchases, time_ms: time }) {
+  if (!time) return [];
+  const total = Object.values(time).reduce((sum, part) => sum + part);
+  const parts = Object.entries(time).filter(([, part]) => part >= total / 200);
+  parts.sort(([, a], [, b]) => b - a);
+  const shares = parts.map(([name, part]) => `${name} ${Math.round(100 * part / total)}%`);
+  return [`Where the time went: ${shares.join(', ')}, of ${ms(total, ' ms')} on average in ` +
+    `the server's ${counted(purchases, 'purchase')} under \`${lock}\`.`];
+}
+
+/**
+ * @param {object} metrics
+ * @param {?object} [bottleneck]
+ * @returns {string[]}
+ */
+function droppedNotes(metrics, bottleneck) {
+  if (statistic(metrics, 'dropped_iterations', {}, 'count') === 0) return [];
+  if (flagLoad()) return ['The time ran out before all --iterations were done. Raise --duration.'];
+  const unexplained = ' No measurement shows why. More VUs (-e VUS=…) outlast a short stall of the server or of k6.';
+  return [`k6 dropped iterations because all VUs were busy.${bottleneck ? '' : unexplained}`];
+}
+
+/**
+ * @param {object} metrics
+ * @returns {string[]}
+ */
+function shedNotes(metrics) {
+  const { shed } = factsOf(metrics).outcomes;
+  return shed > 0 ? [`Locklab shed ${shed} of the purchases. The label \`reason\` of locklab_requests_shed_total says why.`] : [];
+}
+
+/**
+ * @param {object} facts What `factsOf` returned.
+ * @returns {string} The audit's `tested`, unless the responses show a collision that its records lack.
+ */
+function testedOf({ ledger: { tested }, contention, retries, outcomes }) {
+  const hasCollided = (contention ?? retries + outcomes.conflict) > 0;
+  return hasCollided && (tested === 'unknown' || tested === 'no_overlap') ? 'yes' : tested;
+}
+
+/**
+ * @param {object} metrics
+ * @param {object[]} [rows] Those of a comparison. One that tested a strategy is enough for it.
+ * @param {string} [lock]
+ * @returns {string} The end of a verdict. A machine that read no ledger vouches for no lock, and needs none.
+ */
+function untestedOf(metrics, rows = [], lock) {
+  const compared = rows.filter((row) => row.lock || row.retry);
+  // An expected oversell needs no caveat.
+  const trials = (compared.length > 0 ? compared : [factsOf(metrics)]).filter(({ ledger }) => ledger?.audits_ok > 0);
+  const byLock = new Map();
+  for (const trial of trials) {
+    const name = trial.lock ?? lock;
+    byLock.set(name, TESTED.find((it) => it === testedOf(trial) || it === byLock.get(name)));
+  }
+  return Object.entries(CAVEATS).map(([tested, caveat]) => {
+    const names = [...byLock].filter(([, it]) => it === tested).map(([name]) => `\`${name}\``);
+    if (names.length === 0) return '';
+    return `; ${caveat(byLock.size === 1 ? 'the lock was' : `${names.join(', ')} ${names.length > 1 ? 'were' : 'was'}`)}`;
+  }).join('');
+}
+
+/**
+ * What the server added to each round trip. `spike_ms` is that of the last spike, if it was during the run.
+ * @param {number} durationMs
+ * @returns {{backend: string, latency_ms: number, spike_ms: ?number}[]}
+ */
+function addedLatency(durationMs) {
+  return tryAddedLatency().map(({ name, baseline_ms: baseline, last_spike: spike }) => (
+    { backend: name, latency_ms: baseline, spike_ms: spike && spike.ends_in_ms > -durationMs ? spike.latency_ms : null }
+  ));
+}
+
+/** The page of the one product, in the store of its strategy, or the list of recent products. */
+function productsLink(product, lock) {
+  if (!product) return `${LINK_URL}/products`;
+  return `${LINK_URL}/products${productPath(product, lock)}`;
+}
+
+/**
+ * `summary`, with what the server says.
+ * @param {object} data The argument of `handleSummary`.
+ * @param {object} run As for `summary`. It may also have the `lock`, the `product` if there is only one, the `load`
+ *   of a test of capacity, and the `timing` if the script has already asked for it.
+ * @returns {Record<string, string>}
+ */
+export function serverSummary(data, {
+  facts, notes = [], lock = facts.lock, product, load, measured = facts.purchases > 0,
+  timing = measured ? timingOf(data, load) : {}, ...rest
+}) {
+  const { bottleneck, time_ms: time = null } = timing;
+  return summary(data, {
+    url: SHOWN_URL,
+    server: {
+      settings: allSettings(),
+      added_latency: measured ? addedLatency(data.state.testRunDurationMs) : [],
+      grafana_url: grafanaLink(runId(), facts.lock),
+      products_url: productsLink(product, facts.lock),
+    },
+    facts: {
+      ...facts,
+      time_ms: time,
+      ...(load && {
+        scheduler_wait_ms: timing.scheduler_wait_ms ?? null,
+        scheduler_wait_share: timing.scheduler_wait_share ?? null,
+        locklab_bound: time && bottleneck?.cause === 'cpu',
+      }),
+    },
+    notes: [
+      ...timeNotes(timing),
+      ...droppedNotes(data.metrics, bottleneck),
+      ...(bottleneck ? [bottleneck.evidence, bottleneck.advice] : []),
+      ...shedNotes(data.metrics),
+      ...notes,
+    ],
+    measured,
+    bottleneck,
+    isLoad: load !== undefined,
+    untested: untestedOf(data.metrics, facts.rows, lock),
+    ...rest,
+  });
+}
+
+/** The summary of a run under one strategy: a line for each fact. `more` are lines of the script's own. */
+export function summaryOfOne(data, { experiment, lock, facts = {}, more = [], ...rest }) {
+  const all = factsOf(data.metrics);
+  const starts = data.metrics.start_delay;
+  const spread = starts ? starts.values.max - starts.values.min : null;
+  return serverSummary(data, {
+    experiment: `${experiment}, lock=${lock}`,
+    facts: { lock, ...all, start_spread_ms: spread, ...facts },
+    table: { rows: [...lines(all, data.state.testRunDurationMs, spread), ...more] },
+    ...rest,
+  });
+}
+
+/** The summary of a script that buys nothing, and reads what others have sold. */
+export function summaryOfLedgers(data, { experiment, lock, product }) {
+  const { ledger } = factsOf(data.metrics);
+  return serverSummary(data, {
+    experiment: `${experiment}, lock=${lock}`,
+    facts: { lock, ledger },
+    table: { rows: ledgerLines(ledger) },
+    measured: ledger !== null,
+    product,
+  });
+}
+
+function ledgerLines(ledger) {
+  const read = ledger || {};
+  const known = (fact) => (read[fact] === undefined ? null : read[fact]);
+  return [
+    ['initial stock', known('initial')],
+    ['units sold', known('sold')],
+    ['units oversold', known('oversold')],
+    ['lost updates', known('lost_updates')],
+    ['audits passed', known('audits_ok'), ledger ? `of ${ledger.audits_read}` : ''],
+  ];
+}
+
+function lines({ purchases, outcomes, ledger, latency_ms: latency, ...facts }, durationMs, spread) {
+  if (purchases === 0) return [];
+  const { sold, sold_out, busy, ...others } = outcomes;
+  const named = Object.entries(others).filter(([, n]) => n > 0).map(([it, n]) => `${it} ${n}`);
+  return [
+    ['purchases', purchases, `in ${(durationMs / 1000).toFixed(1)} s`],
+    ['sold', sold],
+    ['sold_out', sold_out],
+    ['busy', busy],
+    ['other', purchases - sold - sold_out - busy, named.join(', ')],
+    ['contention', percent(facts.contention), facts.contention === null ? '' : 'of purchases found the lock held, or queued'],
+    ['retries', facts.retries, facts.retries > 0 ? `${cellOf(facts.retries_per_purchase)} per purchase` : ''],
+    ['TTL violations', facts.ttl_violations],
+    [],
+    ...ledgerLines(ledger),
+    [],
+    ['latency p50', latency && ms(latency.p50, ' ms')],
+    ...Object.entries(ENOUGH).map(([it, samples]) => [
+      `latency ${it}`, latency && ms(latency[it], ' ms'), facts.decided < samples ? `under ${samples} samples` : '',
+    ]),
+    ['latency max', latency && ms(latency.max, ' ms'), `of ${counted(facts.decided, 'purchase')}`],
+    ...(spread === null ? []
+      : [['start spread', ms(spread, ' ms'), 'from the first VU to the last']]),
+  ];
+}
