@@ -10,12 +10,14 @@ use crate::time::{Blocker, Obstacle, Part};
 
 /// Above this share of the purchases, those that gave up decide the cause.
 const GAVE_UP_SHARE: f64 = 0.1;
+/// The same in a run that has missed its target without much queueing.
+const GAVE_UP_SHARE_OFF_TARGET: f64 = 0.005;
 /// The share of all cores from which the CPU is saturated.
 const CPU_SHARE: f64 = 0.85;
 /// Less lag per hold is ordinary scheduling, in seconds.
 const LAG_MIN: f64 = 0.001;
 /// A row that keeps connections waiting for this share of their time gains little from more of them.
-const ROW_WAIT_SHARE: f64 = 1.0 / 3.0;
+const ROW_WAIT_SHARE: f64 = 0.4;
 
 /// What limits a run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, IntoStaticStr)]
@@ -74,6 +76,11 @@ impl Cause {
     }
 }
 
+/// Whether purchases spend this part because of each other.
+fn is_queue(part: Part) -> bool {
+    matches!(part, Part::Lock | Part::Retry | Part::Pool)
+}
+
 impl Run<'_> {
     /// Causes that no CPU would remove come first. A lack of CPU lengthens every other wait, so it
     /// comes before those.
@@ -95,10 +102,11 @@ impl Run<'_> {
             _ if self.lacks_clients() => Cause::Generator,
             None => return None,
             Some(Part::Locklab) => Cause::Cpu,
+            Some(Part::Retry) if self.sleeps_while_free() => Cause::RetryDelay,
             _ if self.lacks_cpu() => Cause::Cpu,
             Some(Part::Backend) if self.row_wait_share() >= 0.5 => self.row(),
             Some(Part::Backend) => Cause::Backend,
-            _ if is_for_lock && !self.queues_for_connections() => self.lock_or_delay(),
+            _ if is_for_lock && !self.queues_for_connections() => Cause::Lock,
             _ if self.row_wait_share() >= ROW_WAIT_SHARE => self.row(),
             _ => Cause::Pool,
         })
@@ -107,7 +115,10 @@ impl Run<'_> {
     /// What most purchases gave up on, if many did. Without retries, they spend no time waiting.
     pub(super) fn obstacle(self) -> Option<Obstacle> {
         let Totals { gave_up, purchases, .. } = self.totals;
-        let is_common = gave_up.values().sum::<f64>() > GAVE_UP_SHARE * purchases;
+        let is_unexplained =
+            self.load.met_target == Some(false) && !self.largest_wait().is_some_and(is_queue);
+        let share_min = if is_unexplained { GAVE_UP_SHARE_OFF_TARGET } else { GAVE_UP_SHARE };
+        let is_common = gave_up.values().sum::<f64>() > share_min * purchases;
         let most = gave_up.iter().max_by(|one, other| one.1.total_cmp(other.1));
         most.filter(|_| is_common).map(|(obstacle, _)| obstacle)
     }
@@ -115,15 +126,14 @@ impl Run<'_> {
     /// The largest of the waits that matter. `None` for a healthy run.
     fn largest_wait(self) -> Option<Part> {
         let matters = |(part, time): &(Part, f64)| {
-            let is_queue = matches!(part, Part::Lock | Part::Retry | Part::Pool);
             // The least share of the latency, and the least mean in seconds.
             let (share_min, mean_min) = match self.load.met_target {
                 _ if matches!(part, Part::Work | Part::Fault) => return false,
                 Some(true) => return false,
                 // A queue that delays few purchases can still spoil a percentile.
-                Some(false) if is_queue => (0.05, 0.001),
+                Some(false) if is_queue(*part) => (0.05, 0.001),
                 Some(false) => (0.25, 0.001),
-                None if is_queue => (0.25, 0.002),
+                None if is_queue(*part) => (0.25, 0.002),
                 None => (0.25, 0.01),
             };
             ratio(*time, self.totals.duration()) >= share_min
@@ -165,7 +175,7 @@ impl Run<'_> {
         !self.strategy.has_waiters() || time[Part::Pool] > time[Part::Backend] + time[Part::Work]
     }
 
-    fn lock_or_delay(self) -> Cause {
+    fn sleeps_while_free(self) -> bool {
         let Totals { time, retries, purchases, .. } = self.totals;
         // Unless the rate shows that the lock has room, only much idle time does.
         let idle_min = if self.lock_demand().is_some() { 0.1 } else { 0.25 };
@@ -173,7 +183,7 @@ impl Run<'_> {
         let is_often_free = self.idle_share() >= idle_min && 1.0 - self.idle_share() < served;
         // A delay below the hold time leaves gaps that are mostly round trips.
         let is_long = ratio(time[Part::Retry], *retries) > self.service_time();
-        if is_often_free && is_long { Cause::RetryDelay } else { Cause::Lock }
+        is_often_free && is_long && !self.queues_for_connections()
     }
 
     fn row(self) -> Cause {

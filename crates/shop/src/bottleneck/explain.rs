@@ -75,7 +75,7 @@ impl Run<'_> {
             Cause::Lock => format!(
                 "{contention} A hold took {} on average, of which {} was work.",
                 millis(self.service_time()),
-                millis(ratio(time[Part::Work], *holds).min(self.service_time()))
+                millis(self.service_work())
             ),
             Cause::RetryDelay => format!(
                 "Purchases slept for {} of the latency, and {} of their retries found the lock free.",
@@ -207,11 +207,11 @@ impl Run<'_> {
     }
 
     fn lock_advice(self, interface: Interface, atomic: &str) -> String {
-        let Totals { time, holds, retries, hold_time, .. } = self.totals;
+        let Totals { time, holds, retries, .. } = self.totals;
         if *holds == 0.0 {
             return "Find the holder on Locklab's page `/locks`.".to_owned();
         }
-        let shorten = match time[Part::Work] >= hold_time / 2.0 {
+        let shorten = match self.service_work() >= self.service_time() / 2.0 {
             true => "Shorten the critical section",
             false => "Move the backend closer",
         };

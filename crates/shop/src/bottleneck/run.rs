@@ -6,7 +6,7 @@ use super::totals::Totals;
 use crate::{
     registry::Definition,
     strategy::Exclusion,
-    time::{Blocker, Part},
+    time::{Blocker, Obstacle, Part},
 };
 
 /// What only the load generator knows.
@@ -54,20 +54,37 @@ impl Run<'_> {
         ratio(self.totals.lag_time, self.totals.lag_samples)
     }
 
-    /// The mean time of a hold, or of an attempt that needs no lock.
-    pub(super) fn service_time(self) -> f64 {
-        let Totals { time, holds, hold_time, .. } = self.totals;
+    /// How many holds there were. Without any, how many attempts reached the backend.
+    fn services(self) -> f64 {
+        let Totals { holds, gave_up, .. } = self.totals;
         match *holds > 0.0 {
-            true => hold_time / holds,
-            false => ratio(time[Part::Backend] + time[Part::Work], self.attempts()),
+            true => *holds,
+            false => self.attempts() - gave_up[Obstacle::Pool] - gave_up[Obstacle::Limit],
         }
     }
 
-    /// How much of [`Self::service_time`] was event loop lag, which delays each of its steps. A
-    /// hold includes the work, but not the request for the lock.
+    /// The mean time of a hold, or of an attempt that needs no lock.
+    pub(super) fn service_time(self) -> f64 {
+        let Totals { time, holds, hold_time, .. } = self.totals;
+        let sum = if *holds > 0.0 { *hold_time } else { time[Part::Backend] + time[Part::Work] };
+        ratio(sum, self.services())
+    }
+
+    /// How much of [`Self::service_time`] was work.
+    pub(super) fn service_work(self) -> f64 {
+        ratio(self.totals.time[Part::Work], self.services()).min(self.service_time())
+    }
+
+    /// How much of [`Self::service_time`] was event loop lag, which delays the end of the work, and
+    /// each reply. A hold does not include the request for the lock.
     pub(super) fn service_lag(self) -> f64 {
-        let steps = self.strategy.round_trips_needed.max(1) + u32::from(self.totals.holds == 0.0);
-        (self.lag() * f64::from(steps)).min(self.service_time())
+        let replies = self
+            .strategy
+            .round_trips_needed
+            .saturating_sub((self.totals.holds > 0.0).into())
+            .max(1);
+        let work = self.service_work();
+        self.lag().min(work) + (self.lag() * f64::from(replies)).min(self.service_time() - work)
     }
 
     /// The time of all purchases, by what they waited for. Three kinds of time move to their cause:
@@ -109,7 +126,8 @@ impl Run<'_> {
             // An atomic update does its work without a connection.
             false => time[Part::Backend],
         };
-        ratio(blocked[Blocker::Row], in_use)
+        // Lag also makes a statement slower than the fastest one.
+        ratio((blocked[Blocker::Row] - self.lag() * self.services()).max(0.0), in_use)
     }
 
     /// How many clients the offered rate keeps busy if none has to queue, by Little's law.

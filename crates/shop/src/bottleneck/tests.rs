@@ -76,6 +76,8 @@ fn a_healthy_run_has_no_cause() {
 fn purchases_that_gave_up_name_their_obstacle() {
     let idle = |lock| case(lock, &[(Part::Work, 20.0)]);
     idle("safe").gave_up(Obstacle::Lock, 101.0).is(Lock);
+    idle("safe").gave_up(Obstacle::Lock, 20.0).missed_target().is(Lock);
+    idle("safe").gave_up(Obstacle::Backend, 20.0).missed_target().is(BackendErrors);
     idle("safe").gave_up(Obstacle::DeadHolder, 900.0).is(DeadHolder);
     idle("safe").gave_up(Obstacle::Backend, 500.0).is(BackendErrors);
     idle("optimistic").gave_up(Obstacle::Conflict, 200.0).is(Conflicts);
@@ -88,6 +90,7 @@ fn sleep_is_the_delay_only_if_the_lock_had_room() {
         case("safe", &[(Part::Retry, retries / 10.0), (Part::Work, 10.0)]).retried(600.0, retries)
     };
     polls(1e3).is(RetryDelay);
+    polls(1e3).with(|_, load| load.cpu_share = Some(0.9)).is(RetryDelay);
     polls(4e3).is(Lock);
     polls(4e3).at_rate(80.0).is(RetryDelay);
     polls(1e3).at_rate(100.0).is(Lock);
@@ -109,6 +112,9 @@ fn a_full_pool_is_the_cause_only_if_its_connections_are_not_blocked() {
         atomic().blocked(Blocker::Row, 180.0).is(HotRow);
     }
     case("mysql-atomic", &[(Part::Backend, 200.0)]).blocked(Blocker::Row, 180.0).is(HotRow);
+    // Purchases that got no connection do not make the statements look short beside the lag.
+    let starved = case("postgres-atomic", &[(Part::Lock, 2e3), (Part::Backend, 6.0)]);
+    starved.gave_up(Obstacle::Pool, 750.0).lag(4.0).is(Pool);
     let rows =
         |lock| case("postgres-row", &[(Part::Pool, 600.0), (Part::Lock, lock), (Part::Work, 20.0)]);
     rows(180.0).blocked(Blocker::Row, 180.0).is(Lock);
@@ -118,11 +124,12 @@ fn a_full_pool_is_the_cause_only_if_its_connections_are_not_blocked() {
 
 #[test]
 fn lag_names_the_cpu_first_unless_no_cpu_would_help() {
-    let queue = |work| case("safe", &[(Part::Lock, 300.0), (Part::Work, work)]);
-    queue(4.0).lag(0.1).is(Lock);
-    queue(4.0).lag(1.0).is(Cpu);
+    let queue =
+        |work| case("safe", &[(Part::Lock, 300.0), (Part::Work, work), (Part::Backend, 3.0)]);
+    queue(2.0).lag(0.1).is(Lock);
+    queue(2.0).lag(1.0).is(Cpu);
     queue(50.0).lag(1.0).is(Lock);
-    queue(4.0).lag(1.0).at_rate(2e3).is(Lock);
+    queue(2.0).lag(1.0).at_rate(2e3).is(Lock);
     queue(50.0).with(|_, load| load.cpu_share = Some(0.9)).is(Cpu);
     case("atomic", &[(Part::Locklab, 30.0)]).is(Cpu);
     case("safe", &[(Part::Backend, 100.0)]).lag(0.2).is(Backend);

@@ -34,12 +34,19 @@ pub(super) struct Accounts {
 }
 
 /// A row whose atomic updates have overlapped without a break.
-#[derive(Default)]
 struct BusyRow {
+    since: Instant,
     purchases: u32,
+    sales: u32,
     /// The backend time of the fastest sale. The first one finds the row free, so the others have
     /// waited for as long as they took longer.
     fastest: Option<Duration>,
+}
+
+impl Default for BusyRow {
+    fn default() -> Self {
+        Self { since: Instant::now(), purchases: 0, sales: 0, fastest: None }
+    }
 }
 
 /// The lock of a purchase that has crashed.
@@ -121,10 +128,13 @@ impl Account<'_> {
         let row = rows.get_mut(key)?;
         let backend = receipt.time[Part::Backend];
         if receipt.outcome == Outcome::Sold {
+            row.sales = row.sales.saturating_add(1);
             row.fastest = Some(row.fastest.map_or(backend, |fastest| fastest.min(backend)));
         }
-        // The network may have become slower since the fastest sale.
-        let unblocked = row.fastest.unwrap_or_default().max(round_trip);
+        // Updates that take no longer than the time between two sales have no need to queue, and
+        // the network may have become slower since the fastest one.
+        let interval = row.since.elapsed().checked_div(row.sales);
+        let unblocked = row.fastest.max(interval).unwrap_or_default().max(round_trip);
         let may_have_waited = matches!(receipt.outcome, Outcome::Sold | Outcome::Busy);
         Some(if may_have_waited { backend.saturating_sub(unblocked) } else { Duration::ZERO })
     }
