@@ -112,10 +112,9 @@ fn render_page(series_store: &TimeSeriesStore, fleet: &Fleet, problems: &[Alert]
     html! {
         (alerts::summary(problems, total(series_store).oversold as u64))
         (now(series_store))
-        (bottlenecks(series_store))
         div.charts {
             @for (index, (chart, drawing)) in charts::draw(series_store).into_iter().enumerate() {
-                @if index == charts::MAIN_CHARTS { (events(series_store)) }
+                @if index == charts::MAIN_CHARTS { (events(series_store)) (bottlenecks(series_store)) }
                 figure.panel {
                     figcaption { (chart.title) " " small { (chart.description) } }
                     div #(chart.id) { (drawing) }
