@@ -78,6 +78,17 @@ fn the_overview_is_the_home_dashboard() {
     assert!(read("docker-compose.yml").contains(&format!("/dashboards/{}\n", overview.file)));
 }
 
+#[test]
+fn the_overview_opens_with_at_most_ten_panels() {
+    let dashboards = Dashboard::all();
+    let overview = dashboards.iter().find(|it| it.file == "overview.json").unwrap();
+    let (rows, open): (Vec<_>, Vec<_>) =
+        list(&overview.json["panels"]).iter().partition(|it| it["type"] == "row");
+    assert!(rows.iter().all(|row| row["collapsed"] == true));
+    let titles = Vec::from_iter(open.iter().map(|panel| text(panel, "title")));
+    assert!(titles.len() <= 10 && titles.contains(&"Where the time went"), "{titles:?}");
+}
+
 /// A burst of ten seconds is seen: each point of a graph is a second at best, as often as is
 /// scraped. Grafana computes `$__rate_interval` from the interval of the target; without one, from
 /// that of the data source, which is longer in most clusters.
