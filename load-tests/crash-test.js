@@ -37,7 +37,8 @@ const recoveryTime = internal(new Trend('recovery_time', true));
 const recoveries = internal(new Counter('recoveries'));
 
 const members = { lock_strategy: LOCK, ttl: `${TTL_MS}ms`, base: '10ms', max_retries: 1000 };
-const BUYERS = makeOrder(members);
+// They do not wait, or a lock that is left behind would keep all of their VUs.
+const BUYERS = makeOrder({ ...members, retry: 'none' });
 // It waits, since a crash needs the lock first.
 const CRASHING = makeOrder({ ...members, retry: 'fixed', fault: [`crash@${STEP}`] });
 // Gives up when it would be too late.

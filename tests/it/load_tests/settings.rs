@@ -143,6 +143,8 @@ async fn every_script_states_what_the_server_received() {
         for purchase in &purchases {
             let is_stated = settings.iter().any(|it| describes(it, purchase));
             assert!(is_stated, "{path}: {purchase} is none of {settings:?}");
+            // Without it, the policy would depend on the other parameters.
+            assert!(purchase["retry"].is_string(), "{path}: {purchase}");
             let has_own_timing = ["crash", "deadlock", "ttl-"].iter().any(|it| path.contains(it));
             for (name, value) in parameters.map(|it| it.split_once('=').unwrap()) {
                 let is_sent = purchase[name.to_lowercase()] == value;
