@@ -59,7 +59,7 @@ pub(super) fn judge(
     let is_local = expected == Expected::ExactOnOneServer;
     let mistake = trial.records.iter().filter_map(|record| record.mistake).min();
     let is_queued = exclusion == Exclusion::Lease
-        && trial.processes == 1
+        && trial.processes <= 1
         && trial.records.iter().all(|record| record.retry == Some(RetryPolicy::Fifo));
     match mistake {
         Some(mistake) if trial.has_survived(mistake) => Tested::Yes,
@@ -83,7 +83,8 @@ struct Trial<'t, 'a> {
     strategy: &'static Definition,
     records: Vec<&'t Record>,
     orders: Vec<&'t Trace<'a>>,
-    /// How many processes received them. The consumer of a queue does not count.
+    /// How many processes received them, as far as the history still has their starts. The consumer
+    /// of a queue does not count.
     processes: usize,
 }
 

@@ -130,6 +130,9 @@ fn fifo_needs_a_second_process_unless_it_has_no_effect() {
     assert_eq!(tested("safe", queued("safe")), Tested::TookTurns);
     assert_eq!(tested("safe", in_another_process(queued("safe"))), Tested::Yes);
     assert_eq!(tested("postgres-row", queued("postgres-row")), Tested::Yes);
+    let mut without_start = queued("safe");
+    without_start.events.remove(0);
+    assert_eq!(judge(&SOLD_OUT, &[without_start], 9).tested, Tested::TookTurns);
 }
 
 #[test]
