@@ -87,12 +87,10 @@ pub fn mistake(fields: &mut Fields, strategy: StrategyId) -> Result<Option<Mista
 
 /// The retry policy, backoff and timeout for acquiring the lock.
 pub fn retry_options(fields: &mut Fields) -> Result<RetryOptions, Problem> {
-    // Without retries, these would have no effect.
-    let expects_retries =
-        [&WAIT.any, &MAX_RETRIES.any, &BASE.any, &CAP.any].map(|it| fields.has(it));
     let policy = match fields.take(&RETRY)? {
         Some(policy) => policy,
-        None if expects_retries.contains(&true) => RetryPolicy::Jitter,
+        // One attempt would not wait.
+        None if fields.has(&WAIT) => RetryPolicy::Jitter,
         None => RetryPolicy::None,
     };
     let max_retries = match fields.has(&WAIT) && !fields.has(&MAX_RETRIES) {
@@ -132,8 +130,8 @@ mod tests {
             ("wait=10s&retry=fixed", (Fixed, 1_000)),
             ("wait=10s&retry=none", (None, 1_000)),
             ("wait=10s&max_retries=2", (Jitter, 2)),
-            ("max_retries=2", (Jitter, 2)),
-            ("base=5ms", (Jitter, 15)),
+            // A client may share these between requests with and without a policy.
+            ("base=5ms&max_retries=2", (None, 2)),
             ("retry=fixed", (Fixed, 15)),
         ] {
             let known = const { &[&RETRY.any, &BASE.any, &MAX_RETRIES.any, &WAIT.any] };

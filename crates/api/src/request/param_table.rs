@@ -159,9 +159,8 @@ pub static RETRY: Parameter<RetryPolicy> = Parameter::new(
     "retry",
     None,
     "How to retry when another request holds the lock, or after a version conflict. The default is \
-     `none`, or `jitter` if the request has `wait`, `max_retries`, `base` or `cap`. With `fifo`, \
-     requests queue within each process, and up to 17 in a row share one lease and its fencing \
-     token.",
+     `none`, or `jitter` if the request has `wait`. With `fifo`, requests queue within each \
+     process, and up to 17 in a row share one lease and its fencing token.",
 );
 pub static MAX_RETRIES: Parameter<Retries> = Parameter::new(
     "max_retries",
