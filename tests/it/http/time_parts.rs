@@ -135,6 +135,11 @@ async fn a_wait_for_a_connection_is_pool() {
     assert_eq!(largest(&parts_of(&reply.assert_outcome("busy"))), "pool");
     let given_up = "locklab_purchases_given_up_total{lock=\"postgres-row\",obstacle=\"pool\"}";
     assert_eq!(server.metric(given_up).await, 1.0);
+
+    let path = "/purchase?product=second&lock=postgres-row&wait=60s";
+    server.disconnect_after(path, server.wait_for_in_flight(2)).await;
+    server.wait_for_in_flight(1).await;
+    assert_eq!(server.metric(given_up).await, 1.0, "a disconnect is not giving up");
 }
 
 #[tokio::test]

@@ -177,7 +177,10 @@ impl Shop {
         receipt.blocked[Blocker::Row] = atomic_wait.unwrap_or(in_database);
         let (waited, has_dead_holder) = self.accounts.behind_dead_holders(order, receipt);
         receipt.blocked[Blocker::DeadHolder] = waited;
-        receipt.gave_up = obstacle(receipt, is_contended, has_dead_holder);
+        // A client that disconnects, as at the end of a load test, has not run out of patience.
+        if !order.patience.gone.is_cancelled() {
+            receipt.gave_up = obstacle(receipt, is_contended, has_dead_holder);
+        }
         if receipt.has_crashed() && self.lock_outlives_holder(order) {
             self.accounts.note_crash(order);
         }
