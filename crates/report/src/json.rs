@@ -16,6 +16,8 @@ struct ReportJson<'a, M> {
     commit: &'a str,
     timestamp: &'a str,
     seed: Option<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    command: Option<String>,
     host: &'a Host,
     servers: &'a [ServerVersion],
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -57,6 +59,7 @@ impl Report {
             commit,
             timestamp,
             seed,
+            command: self.command_line(),
             host,
             servers,
             answer,

@@ -13,6 +13,7 @@ pub mod provenance;
 mod safety_result;
 mod section;
 pub mod sentence;
+mod shell;
 mod subject;
 pub mod summary;
 pub mod svg;
@@ -21,7 +22,7 @@ pub mod text;
 pub mod timeline;
 mod word_wrap;
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, ffi::OsString};
 
 use self::subject::Subject;
 pub use self::{
@@ -33,6 +34,7 @@ pub use self::{
     provenance::{Host, ServerVersion},
     safety_result::LockOutcome,
     section::{Figure, Part},
+    shell::shell_words,
     svg::narrow,
     table::{Column, Table},
     timeline::Timeline,
@@ -52,6 +54,8 @@ pub struct Report {
     pub timestamp: String,
     /// The seed of all random choices, such as the order of buyers, if there were any.
     pub seed: Option<u64>,
+    /// The command line that repeats the scenario, without secrets. Empty if it is not recorded.
+    pub command: Vec<OsString>,
     /// The machine on which the scenario ran.
     pub host: Host,
     /// The servers that the scenario used.
@@ -75,6 +79,7 @@ impl Report {
             commit: revision::get(),
             timestamp: provenance::now(),
             seed: None,
+            command: Vec::new(),
             host: Host::this(),
             servers: Vec::new(),
             answer: None,
@@ -88,6 +93,11 @@ impl Report {
             "check" | "check-app" => Subject::UserCode,
             _ => Subject::Experiment,
         }
+    }
+
+    /// [`Self::command`], quoted for a shell.
+    fn command_line(&self) -> Option<String> {
+        (!self.command.is_empty()).then(|| shell_words(&self.command))
     }
 
     /// The part with this id.

@@ -11,6 +11,7 @@ pub use self::check::CheckText;
 use super::{
     Check, CheckResult, LockOutcome, Overview, Part, Picture, Report,
     headline::{Headline, quoted},
+    shell::wrap_command,
     subject::Subject,
     word_wrap::wrap,
 };
@@ -43,6 +44,9 @@ impl Display for Text<'_> {
         }
         match report.seed {
             _ if !self.quiet => {
+                if !report.command.is_empty() {
+                    wrap_command(f, &report.command)?;
+                }
                 wrap(f, 0, &report.provenance())?;
                 // Repeat the result, which may have scrolled off the screen.
                 match &report.answer {
@@ -226,6 +230,19 @@ mod tests {
             let widest = text.lines().map(|line| line.chars().count()).max();
             assert_eq!(widest, Some(width.min(WIDTH)), "{text}");
         }
+    }
+
+    #[test]
+    fn the_command_can_be_pasted() {
+        let words =
+            ["locklab", "compare", "--lock=safe,atomic", "--holds=it's mine.csv", "--seed=7"];
+        let report = Report { command: words.map(Into::into).into(), ..Report::new("test") };
+        let text = plain(format!("{:40}", rendered(&report, false)));
+        let expected = r"
+locklab compare --lock=safe,atomic \
+  '--holds=it'\''s mine.csv' --seed=7
+";
+        assert!(text.contains(expected), "{text}");
     }
 
     #[test]

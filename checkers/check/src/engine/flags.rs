@@ -1,24 +1,9 @@
 //! Parses and displays the durations and commands that both checkers take as flags.
 
-use std::ffi::OsString;
-
 use tokio::time::Duration;
 
 use locklab_parsers::duration::parse_with_unit;
-
-/// A command line, quoted for a shell.
-pub(crate) fn shell_words(command: &[OsString]) -> String {
-    let quoted = |word: &OsString| {
-        let word = word.to_string_lossy().replace(char::is_control, " ");
-        let is_plain = |it: char| it.is_alphanumeric() || "%+,-./:=@_".contains(it);
-        if !word.is_empty() && word.chars().all(is_plain) {
-            word
-        } else {
-            format!("'{}'", word.replace('\'', r"'\''"))
-        }
-    };
-    command.iter().map(quoted).collect::<Vec<_>>().join(" ")
-}
+pub(crate) use locklab_report::shell_words;
 
 /// A parser for a duration in this range.
 pub(crate) fn between(

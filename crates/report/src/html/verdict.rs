@@ -46,6 +46,7 @@ pub fn card(report: &Report, headlines: &[Headline]) -> Markup {
                 }
             }
             @if let Some(line) = tested_command(report) { (command("Tested command", line)) }
+            @if let Some(line) = report.command_line() { (command("Command", &line)) }
         }
     }
 }
