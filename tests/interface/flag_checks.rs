@@ -46,7 +46,7 @@ const USED: [(&str, &[&str]); 22] = [
     ("retry", &[REPORT, LAB, "history base cap concurrency lock max-retries processes retry \
         runs seed stock ttl wait work"]),
     ("compare", &[REPORT, LAB, REDLOCK, QUORUM, SQL, "history queue-max base cap column \
-        count-column concurrency decimal-mark duration holds lock max-retries processes products rate \
+        count-column concurrency decimal-mark duration holds lock max-retries p99 processes products rate \
         retry runs seed ttl unit wait waiter-limit work"]),
     ("choose-ttl", &[REPORT, LAB, "column count-column concurrency decimal-mark holds lock purchases risk \
         samples seed unit work-p50 work-p99"]),
@@ -188,6 +188,8 @@ fn an_ambiguous_or_contradictory_value_is_rejected() {
         ("compare --base=500ms", ""),
         ("retry --cap=50ms", ""),
         ("compare --base=500ms --cap=100ms", "--cap is below --base (500ms)"),
+        ("compare --rate=5 --base=500ms,5ms", ""),
+        ("compare --rate=5 --base=500ms,5ms --cap=100ms", "--cap is below --base (500ms)"),
         ("compare --rate=1,050", "For one rate, write 1050"),
         ("compare --rate=1,500", "For one rate, write 1500. For two, write 1/s,500"),
         ("compare --rate=12,500/s", "write 12500/s"),

@@ -1,6 +1,6 @@
 //! The flags of `locklab compare`.
 
-use std::{ops::RangeInclusive, path::PathBuf};
+use std::{ffi::OsString, ops::RangeInclusive, path::PathBuf};
 
 use clap::{ArgAction, ArgMatches, Args, builder::ArgPredicate, parser::ValueSource};
 use tokio::time::Duration;
@@ -58,6 +58,12 @@ pub struct CompareArgs {
           allow_negative_numbers = true, value_parser = rate)]
     pub rate: Vec<f64>,
 
+    /// Highest p99 latency with which a strategy copes, such as 300ms. This flag needs --rate, and
+    /// makes the run a test: the exit code is 1 unless every strategy copes with every rate, and 2
+    /// if a limit of the setup hides the answer
+    #[arg(long, value_name = "DURATION", allow_negative_numbers = true, value_parser = p99)]
+    pub p99: Option<Duration>,
+
     /// Retry policies to measure with each strategy that retries, separated by commas [default:
     /// none,fixed,jitter,notify,fifo, but without none after --wait. With --rate or a list: notify,
     /// or jitter if the strategy has no notifications, but fixed after --base, and for a Redis lock
@@ -83,14 +89,15 @@ pub struct CompareArgs {
           conflicts_with_all = HoldsFormat::FLAGS, value_parser = work)]
     pub work: Vec<Duration>,
 
-    /// Lock TTL
-    #[arg(long, default_value = "2s", value_parser = ttl)]
-    pub ttl: Duration,
+    /// Lock TTL. To compare several values at one --rate, separate them with commas
+    #[arg(long, default_value = "2s", value_delimiter = ',', action = ArgAction::Set,
+          value_parser = ttl)]
+    pub ttl: Vec<Duration>,
 
-    /// Initial backoff between attempts to acquire the lock [default: 5ms, but with --rate, fixed
-    /// polls every 100ms]
-    #[arg(long, value_parser = positive_duration)]
-    pub base: Option<Duration>,
+    /// Initial backoff between attempts to acquire the lock. To compare several values at one
+    /// --rate, separate them with commas [default: 5ms, but with --rate, fixed polls every 100ms]
+    #[arg(long, value_delimiter = ',', action = ArgAction::Set, value_parser = positive_duration)]
+    pub base: Vec<Duration>,
 
     /// Maximum backoff between retries. The default is at least --base
     #[arg(long, default_value = "100ms", value_parser = positive_duration)]
@@ -137,6 +144,10 @@ pub struct CompareArgs {
     /// The flags of the pools whose size the user has set, also by a variable.
     #[arg(skip)]
     pub sized_pools: Vec<&'static str>,
+
+    /// The command line that repeats this run, without secrets.
+    #[arg(skip)]
+    pub invocation: Vec<OsString>,
 }
 
 impl CompareArgs {
@@ -155,10 +166,10 @@ impl CompareArgs {
         self.concurrency.first().copied().unwrap_or(CONCURRENCY)
     }
 
-    /// The first delay before a retry.
+    /// The first delay before a retry. Of a list, the longest.
     #[must_use]
     pub fn base(&self) -> Duration {
-        self.base.unwrap_or(BASE.min(self.cap))
+        self.base.iter().copied().max().unwrap_or(BASE.min(self.cap))
     }
 
     /// The policies of `--retry`, each once. The default has only those that heed a `--wait`.
@@ -205,6 +216,10 @@ fn rate(text: &str) -> Result<f64, String> {
 fn wait(text: &str) -> Result<Duration, String> {
     let valid = format!("above 0 and of at most {WAIT_MAX:?}, such as 10s");
     parse_with_unit(text, &valid, |wait| !wait.is_zero() && wait <= WAIT_MAX)
+}
+
+fn p99(text: &str) -> Result<Duration, String> {
+    parse_with_unit(text, "above 0, such as 300ms", |it| !it.is_zero())
 }
 
 fn measured(text: &str) -> Result<Duration, String> {

@@ -1,12 +1,14 @@
 //! Rejects a command line that parses, but would not do what it seems to say. Environment variables
 //! are exempt, since they may be set for other commands.
 
+mod invocation;
 mod suspect_values;
 mod unused_flags;
 mod workload;
 
 use clap::{Arg, ArgMatches, Command, error::ErrorKind, parser::ValueSource};
 
+pub(super) use self::invocation::invocation;
 pub use self::unused_flags::LabFlag;
 use self::workload::Workload;
 use super::{Config, Scenario};

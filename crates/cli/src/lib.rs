@@ -153,9 +153,18 @@ impl<C: Subcommand> CommandLine<C> {
             scenario.fit_defaults(&matches);
         }
         let lab_flags = flag_checks::check(config, scenario.as_deref(), &command, &matches)?;
+        let invocation = match scenario.as_deref() {
+            Some(it @ Scenario::Compare(_)) => {
+                flag_checks::invocation(config, it, &command, &matches)
+            }
+            _ => Vec::new(),
+        };
         match scenario {
             Some(Scenario::Advise(args)) => args.lab_flags = lab_flags,
-            Some(Scenario::Compare(args)) => args.sized_pools = compare::sized_pools(&matches),
+            Some(Scenario::Compare(args)) => {
+                args.sized_pools = compare::sized_pools(&matches);
+                args.invocation = invocation;
+            }
             _ => {}
         }
         Ok(line)

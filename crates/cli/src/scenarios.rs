@@ -38,6 +38,7 @@ pub(super) fn supports_latency(name: &str) -> bool {
 
 /// A scenario, or a process that a scenario starts.
 #[derive(Debug, Clone, Subcommand)]
+#[allow(clippy::large_enum_variant, reason = "a process has one")]
 pub enum Scenario {
     /// Recommend a lock, or an alternative, for your use case
     Advise(AdviseArgs),
@@ -67,8 +68,8 @@ pub enum Scenario {
     Retry(RetryArgs),
     /// Measure the throughput and latency of every locking strategy
     ///
-    /// To find out which strategy copes with your traffic, pass --rate and --products. See
-    /// docs/capacity.md.
+    /// To find out which strategy copes with your traffic, pass --rate and --products. To
+    /// fail a build if one does not, add --p99. See docs/capacity.md.
     Compare(CompareArgs),
     /// Recommend a TTL from measured lock hold times
     ///
@@ -126,13 +127,8 @@ impl Scenario {
                     args.max_retries = u32::MAX;
                 }
             }
-            Self::Compare(args) => {
-                if !is_typed(own, "cap") {
-                    args.cap = args.cap.max(args.base());
-                }
-                if args.is_sweep() && !is_typed(own, "duration") {
-                    args.duration = None;
-                }
+            Self::Compare(args) if args.is_sweep() && !is_typed(own, "duration") => {
+                args.duration = None;
             }
             Self::Partition(args) if !is_typed(own, "restart_delay") => {
                 args.restart_delay = args.restart_delay.max(args.ttl);

@@ -1,39 +1,41 @@
 //! `locklab compare`: benchmarks every strategy with every retry policy under the same load. It
-//! checks each strategy's guarantee, and asserts nothing about speed.
+//! checks each strategy's guarantee, and its speed only with `--p99`.
 
 mod arrivals;
+mod axis;
 pub mod benchmark_run;
 mod bottleneck;
 mod capacity;
 pub mod checks;
+mod gate;
 mod handoff_latency;
 mod holds;
+mod holds_report;
 pub mod load;
+mod measurements;
 mod policies;
 mod ranking;
 mod report;
+mod review;
 mod settings;
 mod sweep;
 mod sweep_point;
 mod sweep_report;
 mod traffic;
 
-use rand::{RngExt, SeedableRng, rngs::SmallRng, seq::SliceRandom};
 use serde_json::{Value, json};
 use tokio::time::Duration;
 
 use self::{
     benchmark_run::Sample,
     load::{Cell, Load},
+    measurements::Measurements,
     ranking::{Ranking, Series},
-    sweep::{Axis, Sweep},
+    sweep::Sweep,
 };
 use super::{
-    Harness, Progress, ScenarioError,
-    harness::{
-        progress, race,
-        settings::{Settings, unrecorded},
-    },
+    Harness, ScenarioError,
+    harness::{progress, race, settings::unrecorded},
 };
 use locklab_cli::{CompareArgs, Config, each_once};
 use locklab_lab_report::LabReport;
@@ -48,86 +50,106 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<LabReport, Scena
         false => config.clone().without_default_waiter_limit(),
     };
     let locks = each_once(&args.lock);
-    let policies = args.policies();
-    let seed = args.seed;
-    let (load, sweep) = sweep::read(args, config).await?;
-    let loads = sweep.as_ref().map_or_else(|| vec![load], |it| it.loads.clone());
-    let has_own_policy = sweep.is_some() && args.retry.is_none();
-    if let Some(sweep) = &sweep {
-        let count = |lock| if has_own_policy { 1 } else { policies::listed(args, lock).len() };
-        let cells: usize = locks.iter().copied().map(count).sum();
-        progress::announce(&sweep.estimate(cells as u32 * args.runs));
+    let sweep = &sweep::read(args, config).await?;
+    if args.is_sweep() {
+        let count =
+            |lock| if has_own_policy(args) { 1 } else { policies::listed(args, lock).len() };
+        let loads = locks.iter().flat_map(|&lock| sweep.loads_of(lock).repeat(count(lock)));
+        progress::announce(&sweep::estimate(&Vec::from_iter(loads), args.runs));
     }
-    let longest = loads.iter().map(|it| it.duration).max().unwrap_or_default();
+    let longest = sweep.loads.iter().map(|it| it.duration).max().unwrap_or_default();
     let harness = Harness::open(config, &locks, records(longest)).await?;
-    let mut report = harness.report("compare", Some(seed)).await;
-    let mut parts = Vec::new();
-    let mut cells = Vec::new();
+    let mut report = harness.report("compare", Some(args.seed)).await;
+    report.command.clone_from(&args.invocation);
+    let mut plan = Vec::new();
     for &lock in &locks {
-        let mut part = Part::of_strategy(lock.name(), Load::describe(&loads));
-        let policies = match has_own_policy {
-            true => vec![policies::usual(&harness, args, lock).await],
-            false => policies::listed(args, lock),
-        };
-        let claim =
-            checks::guarantee(lock, &load, &policies).in_benchmark(lock.definition()).claim();
-        if harness.allows_ttl(lock, load.ttl, &mut part, claim) {
-            cells.extend(policies.iter().map(|&policy| Cell { lock, policy }));
-            let load = sweep.as_ref().map_or(load, |_| sweep::warm_up_load(load));
-            if let Some(Err(error)) = harness.until_stopped(warm_up(&harness, lock, &load)).await {
-                part.unknown(Claim::new("warm-up", "the warm-up completes"), error);
-            }
-        }
-        parts.push((lock, part));
+        let mut part = Part::of_strategy(lock.name(), Load::describe(sweep.loads_of(lock)));
+        plan.extend(prepare(&harness, args, sweep, lock, &mut part).await);
+        report.parts.push(Part { is_detail: true, ..part });
     }
-    let recorded = Vec::from_iter(loads.iter().map(|&load| (load, Settings::default())));
-    let (samples, failures) =
-        measure(&harness, sweep.as_ref(), &recorded, (args.runs, seed), &cells).await;
+    let cells = each_once(&Vec::from_iter(plan.iter().map(|(cell, _)| *cell)));
+    let Measurements { samples, failures, recorded } =
+        measurements::run(&harness, args, sweep, plan).await;
     harness.close().await;
-    for (lock, mut part) in parts {
+    let all = Series::all(&cells, sweep, &samples, args);
+    for (&lock, part) in locks.iter().zip(&mut report.parts) {
         let own: Vec<&Sample> = samples.iter().filter(|it| it.cell.lock == lock).collect();
         let failed = failures.iter().filter(|(of, _)| *of == lock);
         if let Some((_, first)) = failed.clone().next() {
             let reason = format!("{} could not be measured. First error: {first}", failed.count());
             part.unknown(Claim::new("runs-measured", "every run is measured"), reason);
         }
-        checks::judge_loads(&mut part, lock, &loads, &own);
-        if sweep.is_none() {
-            report::figures(&mut part, &policies::listed(args, lock), &own);
+        checks::judge_loads(part, lock, sweep, &own);
+        if let Some(p99) = args.p99 {
+            all.iter()
+                .filter(|it| it.lock == lock)
+                .for_each(|it| gate::judge(part, sweep, it, p99));
         }
-        part.evidence.extend(own.iter().map(|it| evidence(it, sweep.as_ref())));
-        part.is_detail = true;
-        report.parts.push(part);
+        if !args.is_sweep() {
+            report::figures(part, &policies::listed(args, lock), &own);
+        }
+        part.evidence.extend(own.iter().map(|it| evidence(it, args.is_sweep().then_some(sweep))));
     }
     if !samples.is_empty() {
-        let sized_pools = &args.sized_pools;
-        let (mut answer, mut part, shown): (_, _, Vec<&str>) = match &sweep {
-            Some(sweep) => {
-                let all = Series::all(&cells, &loads, &samples, sized_pools);
-                let (answer, part) = sweep_report::of(sweep, &cells, &samples, &all);
-                (answer, part, all.iter().filter_map(|it| it.retry).collect())
-            }
-            None => {
-                let all = Series::all(&cells, &loads, &samples, sized_pools);
-                let ranking = Ranking::new(Axis::Concurrency, &all);
-                let part = report::side_by_side(&cells, &policies, &load, &samples, &ranking);
-                (report::answer(&ranking), part, policies.iter().map(|it| it.name()).collect())
-            }
+        let ranking = Ranking::new(sweep.axis, &all);
+        let (mut answer, mut part, shown): (_, _, Vec<&str>) = if args.is_sweep() {
+            let (answer, part) = sweep_report::of(args, sweep, &cells, &samples, &all);
+            (answer, part, all.iter().filter_map(|it| it.retry).collect())
+        } else {
+            let policies = args.policies();
+            let part = report::side_by_side(&cells, &policies, &sweep.loads[0], &samples, &ranking);
+            (report::answer(&ranking), part, policies.iter().map(|it| it.name()).collect())
         };
-        if let Some(note) = policies::note(&cells, &load).filter(|_| has_own_policy) {
+        if let Some(note) = policies::note(&cells, &sweep.loads).filter(|_| has_own_policy(args)) {
             answer = answer.map(|it| format!("{it} {note}"));
         }
-        part.tables.extend(settings::table(config, sweep.as_ref(), &recorded, &cells, &shown));
+        part.tables.extend(settings::table(config, sweep, &recorded, &cells, &shown));
         report.answer = answer;
         report.parts.push(part);
     }
     Ok(report.into())
 }
 
+/// Whether each strategy is measured with its usual retry policy, instead of with a list.
+fn has_own_policy(args: &CompareArgs) -> bool {
+    args.is_sweep() && args.retry.is_none()
+}
+
+/// Warms a strategy up, and returns what to measure of it. `part` gets what cannot be measured.
+async fn prepare(
+    harness: &Harness,
+    args: &CompareArgs,
+    sweep: &Sweep,
+    lock: StrategyId,
+    part: &mut Part,
+) -> Vec<(Cell, Load)> {
+    let policies = match has_own_policy(args) {
+        true => vec![policies::usual(harness, args, lock).await],
+        false => policies::listed(args, lock),
+    };
+    let mut loads = Vec::new();
+    for alike in sweep.loads_of(lock).chunk_by(|one, other| one.ttl == other.ttl) {
+        let load = &alike[alike.len() - 1];
+        let claim =
+            checks::guarantee(lock, load, &policies).in_benchmark(lock.definition()).claim();
+        if harness.allows_ttl(lock, load.ttl, part, claim) {
+            loads.extend_from_slice(alike);
+        }
+    }
+    if let Some(&load) = loads.iter().max_by_key(|it| it.ttl) {
+        let load = if args.is_sweep() { sweep::warm_up_load(load) } else { load };
+        if let Some(Err(error)) = harness.until_stopped(warm_up(harness, lock, &load)).await {
+            part.unknown(Claim::new("warm-up", "the warm-up completes"), error);
+        }
+    }
+    let cells = policies.into_iter().map(|policy| Cell { lock, policy });
+    cells.flat_map(|cell| loads.iter().map(move |&load| (cell, load))).collect()
+}
+
 fn evidence(sample: &Sample, sweep: Option<&Sweep>) -> Value {
     let mut evidence = json!(sample);
-    if let Some(sweep) = sweep {
-        evidence["value"] = json!(sweep.axis.value(&sample.load));
+    if let Some(Sweep { axis, .. }) = sweep {
+        evidence["value"] = json!(axis.affects(sample.cell.lock).then(|| axis.value(&sample.load)));
         evidence["traffic"] = json!(sample.traffic);
     }
     evidence
@@ -149,45 +171,4 @@ pub async fn warm_up(
     let cell = Cell { lock, policy: RetryPolicy::Fixed };
     unrecorded(race::run(harness, cell.warm_up(harness, load).await?, 1)).await?;
     Ok(())
-}
-
-/// Measures every combination once per run, in random order, so that machine noise affects all
-/// alike. Also returns the failures and their strategies.
-async fn measure(
-    harness: &Harness,
-    sweep: Option<&Sweep>,
-    loads: &[(Load, Settings)],
-    (runs, seed): (u32, u64),
-    cells: &[Cell],
-) -> (Vec<Sample>, Vec<(StrategyId, String)>) {
-    let mut cells: Vec<(Cell, &(Load, Settings))> =
-        cells.iter().flat_map(|&cell| loads.iter().map(move |load| (cell, load))).collect();
-    let mut samples = Vec::new();
-    let mut failures = Vec::new();
-    let mut rng = SmallRng::seed_from_u64(seed);
-    // Drawn, because with `seed + run`, adjacent seeds would share runs.
-    let seeds: Vec<u64> = (0..runs).map(|_| rng.random()).collect();
-    let holds = sweep.and_then(|it| it.holds.as_ref());
-    let bar = Progress::bar(u64::from(runs) * cells.len() as u64, "Comparing strategies");
-    for (run, seed) in (1..).zip(seeds) {
-        cells.shuffle(&mut rng);
-        for &(cell, (load, settings)) in &cells {
-            let name = match cell.lock.definition().uses_retry_policy() {
-                true => cell.name(),
-                false => cell.lock.name().to_owned(),
-            };
-            let name =
-                name + &sweep.map(|it| format!(" at {}", it.axis.words(load))).unwrap_or_default();
-            bar.set_message(format!("Measuring {name}, run {run} of {runs}"));
-            let measure = settings.record(cell.measure(harness, load, holds, run, seed));
-            let measured = harness.until_stopped(measure).await;
-            let Some(measured) = measured else { return (samples, failures) };
-            match measured {
-                Ok(sample) => samples.push(sample),
-                Err(error) => failures.push((cell.lock, format!("{name}, run {run}: {error}"))),
-            }
-            bar.tick();
-        }
-    }
-    (samples, failures)
 }

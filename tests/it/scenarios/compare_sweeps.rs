@@ -18,18 +18,18 @@ async fn report(flags: &[&str]) -> Value {
 }
 
 /// The cells of one column, by the ids of its table and itself.
-fn column<'a>(report: &'a Value, table: &str, column: &str) -> Vec<&'a str> {
+pub fn column<'a>(report: &'a Value, table: &str, column: &str) -> Vec<&'a str> {
     let tables = list(list(report, "parts").last().unwrap(), "tables");
     let table = tables.iter().find(|it| it["id"] == table).unwrap();
     let index = list(table, "column_ids").iter().position(|it| it == column).unwrap();
     list(table, "rows").iter().map(|row| row[index].as_str().unwrap()).collect()
 }
 
-fn answer(report: &Value) -> &str {
+pub fn answer(report: &Value) -> &str {
     report["answer"].as_str().unwrap()
 }
 
-fn holds(content: &str) -> NamedTempFile {
+pub fn holds(content: &str) -> NamedTempFile {
     let file = NamedTempFile::new().unwrap();
     fs::write(&file, content).unwrap();
     file
@@ -118,6 +118,10 @@ async fn every_strategy_draws_the_same_holds() {
     assert!(latencies.iter().zip(&works).all(|(latency, work)| latency >= work), "{atomic}");
     assert!(file.path().ends_with(column(&report, "settings", "work")[0]));
     assert_eq!(column(&report, "input", "rows-read"), ["2"]);
+    let of_file = ["mean-ms", "min-ms", "max-ms"].map(|id| column(&report, "holds", id)[0]);
+    assert_eq!(of_file, ["5.50", "2.00", "9.00"]);
+    assert_eq!(column(&report, "holds", "source")[1..], ["mutex"], "`atomic` holds nothing");
+    assert!(column(&report, "holds", "max-ms")[1].parse::<f64>().unwrap() >= 9.0);
     assert!(!answer(&report).contains("libraries"), "`mutex` is no Redis lock");
 }
 
@@ -149,7 +153,7 @@ async fn overload_is_reported_with_every_slow_purchase() {
     for limit in ["--max-in-flight=100", "--max-in-flight=2"] {
         let report = report(&[&load[..], &[limit]].concat()).await;
         let answer = report["answer"].as_str().unwrap();
-        assert!(answer.contains(" 200/s") && !answer.contains("copes"), "{answer}");
+        assert!(answer.contains(" 200/s") && !answer.contains("copes with"), "{answer}");
         // On a stalled machine, the generator is the limit.
         let breaks_at = if answer.contains("has no result") { "–" } else { "200" };
         assert_eq!(column(&report, "capacity", "breaks-at"), [breaks_at]);
@@ -252,8 +256,16 @@ fn bad_values_and_combinations_name_the_fix() {
         ("--concurrency=8,0", "from 1 to 200"),
         ("--rate=100/s --concurrency=8", "cannot be combined"),
         ("--rate=100 --processes=2", "Remove --processes"),
-        ("--rate=1,2 --work=1ms,2ms", "only one of --rate, --concurrency and --work"),
-        ("--concurrency=1,2 --work=1ms,2ms", "only one of --rate, --concurrency and --work"),
+        ("--rate=1,2 --work=1ms,2ms", "only one of --rate, --concurrency, --work, --ttl and"),
+        ("--rate=1,2 --ttl=1s,2s", "can be a list"),
+        ("--rate=1 --ttl=1s,2s --base=1ms,2ms", "can be a list"),
+        ("--ttl=1s,2s", "a list in --ttl or --base needs --rate"),
+        ("--base=1ms,2ms", "a list in --ttl or --base needs --rate"),
+        ("--rate=1 --ttl=1,5s", "as in 1s or 1ms"),
+        ("--p99=300ms", "--p99 needs --rate"),
+        ("--rate=1 --p99=300", "as in 300s or 300ms"),
+        ("--rate=1 --p99=0", "above 0, such as 300ms"),
+        ("--concurrency=1,2 --work=1ms,2ms", "can be a list"),
         ("--wait=0", "above 0 and of at most 600s"),
         ("--wait=601s", "above 0 and of at most 600s"),
         ("--max-retries=-1", "from 0 to 100000"),

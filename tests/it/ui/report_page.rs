@@ -165,6 +165,10 @@ async fn every_layout_is_usable() {
         ("advise", &["--holders=3"]),
         ("compare", &["--lock=none,safe", "--retry=jitter", "--duration=50ms", "--runs=1"]),
         ("compare", &["--lock=safe,atomic", "--rate=50,400", "--work=9ms", "--duration=200ms"]),
+        (
+            "compare",
+            &["--lock=safe", "--rate=50", "--ttl=2ms,9s", "--work=9ms", "--duration=200ms"],
+        ),
         ("deadlock", &["--ttl=500ms"]),
     ] {
         let page = file(&format!("layout-{name}.html"));

@@ -37,7 +37,7 @@ pub(super) fn problem(flag: &Arg, run: &Workload<'_>) -> Option<String> {
                  two, write {one}/s,{other}"
             )
         }),
-        "work" => split(&|_, _| false).map(decimal),
+        "work" | "ttl" | "base" => split(&|_, _| false).map(decimal),
         "latency" => {
             // An item without a name applies to the backends that no other item names.
             let is_idle = run.backends().all(|it| run.config.latency.names(it));
@@ -47,7 +47,7 @@ pub(super) fn problem(flag: &Arg, run: &Workload<'_>) -> Option<String> {
     }
 }
 
-/// A default `--base` or `--cap` has given way to the other by now.
+/// A default `--base` has given way to a typed `--cap` by now.
 fn cap_below_base(run: &Workload<'_>) -> Option<String> {
     let (base, cap) = match run.scenario? {
         Scenario::Retry(args) => (args.base, args.cap),

@@ -63,7 +63,14 @@ fn sweep(part: &Part) -> Markup {
                     }
                 }
             }
+            @for picture in part.pictures.iter().filter(|it| matches!(it, Picture::Bars(_))) {
+                (card(picture))
+            }
             (table("sweep"))
+            (table("holds"))
+            @for picture in part.pictures.iter().filter(|it| matches!(it, Picture::Distribution(_))) {
+                (card(picture))
+            }
             (table("input"))
             (table("settings"))
         }

@@ -1,10 +1,10 @@
 //! The answer of `--rate`: the highest load that each strategy copes with, and where it breaks.
 
 use super::{
+    axis::Axis,
     bottleneck::Bottleneck,
     ranking::{Ranking, Series, Verdict},
     report::{UNKNOWN, listed},
-    sweep::Axis,
     sweep_point::Point,
 };
 use locklab_report::{Table, summary::short};
@@ -12,39 +12,40 @@ use locklab_report::{Table, summary::short};
 /// The most strategies that the answer has a sentence for. The table has all.
 const SENTENCES_MAX: usize = 5;
 
-fn name(series: &Series) -> String {
-    let retry = series.retry.filter(|_| series.has_siblings).map(|it| format!(" with retry={it}"));
-    let warning = series.warning.map(|it| format!(" ({it})"));
-    format!("`{}`{}{}", series.strategy, retry.unwrap_or_default(), warning.unwrap_or_default())
-}
-
 fn sentence(axis: Axis, series: &Series) -> String {
-    let name = name(series);
-    let breaks = series.breaking_point().map(|point| (axis.words(&point.load), point.own_limit()));
-    let copes = series.highest().map(|point| {
-        let bound = if point.is_p99_a_lower_bound() { "at least " } else { "" };
-        let load = axis.words(&point.load);
-        format!("{name} copes with {load} at a p99 of {bound}{} ms", short(point.p99_ms))
+    let name = series.name();
+    let words = |point: &Point| axis.of_load().words(&point.load);
+    let breaks = series.breaking_point().map(|point| match point.own_limit() {
+        Some(limit) => Err((words(point), limit)),
+        // The name already says how the audit failed.
+        None if point.failure.is_some() => Ok(words(point)),
+        None => Ok(format!("{}, where {}", words(point), point.shortfall().unwrap_or_default())),
     });
+    let copes = series.highest();
+    let copes =
+        copes.map(|it| format!("{name} copes with {} at a p99 of {}", words(it), it.p99_words()));
     let limit = series.possible_limit().map(|it| format!(" It was {it}.")).unwrap_or_default();
     match (copes, breaks) {
-        (Some(copes), Some((load, Some(limit)))) => format!("{copes}. At {load}, it was {limit}."),
-        (Some(copes), Some((load, None))) => format!("{copes}, but not with {load}.{limit}"),
+        (Some(copes), Some(Err((load, limit)))) => format!("{copes}. At {load}, it was {limit}."),
+        (Some(copes), Some(Ok(load))) => format!("{copes}, but not with {load}.{limit}"),
         (Some(copes), None) => format!("{copes}.{limit}"),
-        (None, Some((load, Some(limit)))) => format!("{name} has no result at {load}: {limit}."),
-        (None, Some((load, None))) => format!("{name} does not cope with {load}.{limit}"),
+        (None, Some(Err((load, limit)))) => format!("{name} has no result at {load}: {limit}."),
+        (None, Some(Ok(load))) => format!("{name} does not cope with {load}.{limit}"),
         (None, None) => String::new(),
     }
 }
 
 pub fn answer(axis: Axis, ranking: &Ranking<'_>) -> String {
-    let verdict = ranking.verdict().filter(|it| it.has_rivals);
-    let verdict = verdict.map(|Verdict { first, tied, .. }| match first.highest() {
-        None => "No winner.".to_owned(),
-        Some(_) if tied.is_empty() => format!("Winner: {}.", name(first)),
-        Some(_) => {
-            let names = [first].into_iter().chain(tied).map(name);
-            format!("No clear winner between {}.", listed(names))
+    let verdict = (ranking.0.len() > 1).then(|| {
+        match ranking.verdict().filter(|it| it.first.highest().is_some()) {
+            None => "No winner.".to_owned(),
+            Some(Verdict { first, tied }) if tied.is_empty() => {
+                format!("Winner: {}.", first.name())
+            }
+            Some(Verdict { first, tied }) => {
+                let names = [first].into_iter().chain(tied).map(Series::name);
+                format!("No clear winner between {}.", listed(names))
+            }
         }
     });
     let sentences = ranking.best().into_iter().take(SENTENCES_MAX).map(|it| sentence(axis, it));
@@ -52,38 +53,38 @@ pub fn answer(axis: Axis, ranking: &Ranking<'_>) -> String {
 }
 
 pub fn table(axis: Axis, ranking: &Ranking<'_>) -> Table {
+    let keys = 2 + usize::from(axis.is_setting());
     let value = |point: Option<&Point>| {
-        point.map_or_else(|| UNKNOWN.to_owned(), |it| axis.value(&it.load).to_string())
+        point.map_or_else(|| UNKNOWN.to_owned(), |it| axis.of_load().value(&it.load).to_string())
     };
     let row = |series: &Series| {
         let highest = series.highest();
         let breaking_point = series.breaking_point();
-        vec![
-            series.strategy.to_owned(),
-            series.retry.unwrap_or(UNKNOWN).to_owned(),
+        // A failed audit is the series' warning.
+        let cause = breaking_point.filter(|it| it.failure.is_none()).map(cause);
+        let results = [
             value(highest),
             highest.map_or_else(|| UNKNOWN.to_owned(), p99_with_range),
             value(breaking_point.filter(|it| it.own_limit().is_none())),
-            Vec::from_iter(
-                series.warning.map(str::to_owned).into_iter().chain(breaking_point.map(cause)),
-            )
-            .join(", "),
-        ]
+            Vec::from_iter(series.warning.map(str::to_owned).into_iter().chain(cause)).join(", "),
+        ];
+        [&series.keys(axis, &series.points[0])[..keys], &results].concat()
     };
+    let key_columns = [("strategy", "strategy"), ("retry", "retry"), ("setting", axis.heading())];
     let columns = [
-        ("strategy", "strategy"),
-        ("retry", "retry"),
         ("value", "copes with"),
         ("p99-ms", "p99 ms"),
         ("breaks-at", "breaks at"),
         ("cause", "cause"),
     ];
+    let target = ranking.0.first().and_then(|it| it.points[0].p99_target_ms);
+    let target = target.map(|ms| format!(", its p99 is at most {ms} ms,")).unwrap_or_default();
     let title = format!(
-        "Capacity ({}). A strategy copes if 99% of its clients buy and no backlog grows",
-        axis.label()
+        "Capacity ({}). A strategy copes if 99% of its clients buy{target} and no backlog grows",
+        axis.of_load().label()
     );
-    Table::new("capacity", title, &columns, ranking.0.iter().copied().map(row).collect())
-        .with_keys(2)
+    let rows = ranking.0.iter().copied().map(row).collect();
+    Table::new("capacity", title, &[&key_columns[..keys], &columns].concat(), rows).with_keys(keys)
 }
 
 fn p99_with_range(Point { p99_ms, run_p99s_ms: runs, .. }: &Point) -> String {
@@ -99,7 +100,8 @@ fn cause(point: &Point) -> String {
         Some(bottleneck) => bottleneck.name(),
         None if point.is_overloaded() && !point.contention.is_nan() => Bottleneck::Lock.name(),
         None if point.turns_clients_away() => "clients turned away",
-        None => "growing backlog",
+        None if point.has_backlog || point.is_overloaded() => "growing backlog",
+        None => "p99 above the target",
     }
     .to_owned()
 }
@@ -129,40 +131,45 @@ mod tests {
     #[test]
     fn highest_rate_wins_and_then_the_lowest_p99() {
         let all = [
-            series("a", 100.0, &[1.0, 3.0]),
-            series("b", 0.0, &[1.0]),
-            series("c", 200.0, &[80.0, 90.0]),
-            series("d", 200.0, &[30.0, 50.0]),
+            series("safe", 100.0, &[1.0, 3.0]),
+            series("fenced", 0.0, &[1.0]),
+            series("etcd", 200.0, &[80.0, 90.0]),
+            series("atomic", 200.0, &[30.0, 50.0]),
         ];
-        let expected = "Winner: `d`. `d` copes with 200/s at a p99 of 40 ms. `c` copes with 200/s \
-            at a p99 of 85 ms. `a` copes with 100/s at a p99 of 2 ms, but not with 200/s. `b` does \
-            not cope with 100/s.";
+        let expected = "Winner: `atomic`. `atomic` copes with 200/s at a p99 of 40 ms. `etcd` copes with 200/s \
+            at a p99 of 85 ms. `safe` copes with 100/s at a p99 of 2 ms, but not with 200/s, where its \
+            backlog grew. `fenced` does not cope with 100/s, where its backlog grew.";
         assert_eq!(answer(&all), expected);
-        let row = ["a", "–", "100", "2 (1 to 3)", "200", "the lock"];
+        let row = ["safe", "–", "100", "2 (1 to 3)", "200", "the lock"];
         assert_eq!(rows(&all)[2], row);
     }
 
     #[test]
     fn overlapping_ranges_single_runs_and_own_limits_are_a_tie() {
-        let mut pooled = series("b", 100.0, &[1.0, 2.0]);
+        let mut pooled = series("fenced", 100.0, &[1.0, 2.0]);
         pooled.points[1].bottleneck = Some(Bottleneck::Pool("--pool"));
         assert!(sentence(Axis::Rate, &pooled).ends_with("a connection pool. Raise --pool."));
-        for other in [series("b", 200.0, &[50.0, 90.0]), series("b", 200.0, &[90.0]), pooled] {
-            let answer = answer(&[other, series("a", 200.0, &[30.0, 50.0])]);
-            assert!(answer.starts_with("No clear winner between `a` and `b`. "), "{answer}");
+        for other in
+            [series("fenced", 200.0, &[50.0, 90.0]), series("fenced", 200.0, &[90.0]), pooled]
+        {
+            let answer = answer(&[other, series("safe", 200.0, &[30.0, 50.0])]);
+            assert!(
+                answer.starts_with("No clear winner between `safe` and `fenced`. "),
+                "{answer}"
+            );
         }
     }
 
     #[test]
     fn speed_is_no_merit_without_sales_safety_or_own_leases() {
-        let fast = || series("a", 200.0, &[1.0, 2.0]);
+        let fast = || series("safe", 200.0, &[1.0, 2.0]);
         let mut refusing = fast();
         refusing.points.iter_mut().for_each(|it| it.turned_away = 0.011);
         let oversold = Series { warning: Some("oversold"), ..fast() };
         for loser in [refusing, oversold, Series { is_ranked: false, ..fast() }] {
             let answer =
-                answer(&[loser, series("b", 100.0, &[8.0, 9.0]), series("c", 0.0, &[9.0])]);
-            assert!(answer.starts_with("Winner: `b`. "), "{answer}");
+                answer(&[loser, series("fenced", 100.0, &[8.0, 9.0]), series("etcd", 0.0, &[9.0])]);
+            assert!(answer.starts_with("Winner: `fenced`. "), "{answer}");
         }
     }
 
@@ -178,7 +185,7 @@ mod tests {
             (Some(Bottleneck::Conflicts), ["200", "write conflicts"]),
             (None, ["200", "growing backlog"]),
         ] {
-            let mut limited = series("a", 100.0, &[1.0]);
+            let mut limited = series("safe", 100.0, &[1.0]);
             limited.points[1].bottleneck = bottleneck;
             assert_eq!(rows(&[limited])[0][4..], expected);
         }
@@ -186,20 +193,31 @@ mod tests {
 
     #[test]
     fn pool_of_the_users_size_is_a_breaking_point_and_can_lose() {
-        let mut pooled = series("b", 100.0, &[1.0, 2.0]);
+        let mut pooled = series("fenced", 100.0, &[1.0, 2.0]);
         pooled.points[1].bottleneck = Some(Bottleneck::Pool("--pool"));
         pooled.points[1].is_users_pool = true;
-        let all = [pooled, series("a", 200.0, &[30.0, 50.0])];
+        let all = [pooled, series("safe", 200.0, &[30.0, 50.0])];
         assert_eq!(rows(&all)[1][4..], ["200", "a connection pool"]);
-        assert!(answer(&all).starts_with("Winner: `a`. "), "{}", answer(&all));
+        assert!(answer(&all).starts_with("Winner: `safe`. "), "{}", answer(&all));
+    }
+
+    #[test]
+    fn a_p99_above_the_target_does_not_cope() {
+        let mut slow = series("safe", 200.0, &[300.0]);
+        slow.points.iter_mut().for_each(|it| it.p99_target_ms = Some(300.0));
+        slow.points[1].p99_ms = 301.0;
+        let expected = "`safe` copes with 100/s at a p99 of 300 ms, but not with 200/s, where its \
+            p99 is 301 ms, above 300 ms.";
+        assert_eq!(answer(&[slow]), expected);
     }
 
     #[test]
     fn utilisation_bounds_what_a_short_run_shows() {
-        let mut lucky = series("a", 200.0, &[9.0]);
+        let mut lucky = series("safe", 200.0, &[9.0]);
         lucky.points[0].utilisation = 0.85;
         lucky.points[1].utilisation = 1.01;
-        let expected = "`a` copes with 100/s at a p99 of at least 9 ms, but not with 200/s.";
+        let expected = "`safe` copes with 100/s at a p99 of at least 9 ms, but not with 200/s, \
+            where the load is 101% of the physical limit.";
         assert_eq!(answer(&[lucky]), expected);
     }
 }

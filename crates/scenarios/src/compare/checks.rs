@@ -8,6 +8,7 @@ use tokio::time::Duration;
 use super::{
     benchmark_run::Sample,
     load::{Cell, Load},
+    sweep::Sweep,
 };
 use crate::harness::expected_result::{
     EXPIRED, Guarantee, NO_RACE, missing_sales, most_demanding_policy, record_undecided,
@@ -26,11 +27,10 @@ pub fn guarantee(lock: StrategyId, load: &Load, policies: &[RetryPolicy]) -> Gua
     Guarantee::listed(&load.race(Cell { lock, policy }))
 }
 
-/// Whether a strategy that is safe with the mean work can oversell with this work.
+/// Whether a strategy that is safe within its TTL can oversell with this work.
 pub fn oversells_with(work: Duration, cell: Cell, load: &Load) -> bool {
-    let promised = |load: &Load| guarantee(cell.lock, load, &[cell.policy]);
-    promised(load) == Guarantee::ExactWithinTtl
-        && promised(&Load { work, ..*load }) == Guarantee::Oversell
+    let promised = |work| guarantee(cell.lock, &Load { work, ..*load }, &[cell.policy]);
+    promised(Duration::ZERO) == Guarantee::ExactWithinTtl && promised(work) == Guarantee::Oversell
 }
 
 /// The drawn hold that outlasted the TTL, if such holds explain every failed audit of these runs.
@@ -42,16 +42,23 @@ pub fn expired_hold(samples: &[&Sample]) -> Option<Duration> {
     holds.collect::<Option<Vec<_>>>()?.into_iter().max()
 }
 
-/// Judges the runs of a sweep. Loads with another guarantee, such as work that outlasts the TTL,
-/// get a check of their own.
-pub fn judge_loads(part: &mut Part, lock: StrategyId, loads: &[Load], samples: &[&Sample]) {
+/// Judges the runs of a sweep. Each value of a setting gets a check of its own. So do loads with
+/// another guarantee, such as work that outlasts the TTL.
+pub fn judge_loads(part: &mut Part, lock: StrategyId, sweep: &Sweep, samples: &[&Sample]) {
     let policies: Vec<RetryPolicy> = samples.iter().map(|it| it.cell.policy).collect();
     let promised = |load: &Load| guarantee(lock, load, &policies);
-    for alike in loads.chunk_by(|one, other| promised(one) == promised(other)) {
+    let has_settings = sweep.axis.is_setting() && sweep.axis.affects(lock);
+    let is_alike = |one: &Load, other: &Load| !has_settings && promised(one) == promised(other);
+    for alike in sweep.loads_of(lock).chunk_by(is_alike) {
         let own: Vec<&Sample> =
             samples.iter().copied().filter(|it| alike.contains(&it.load)).collect();
+        let load = &alike[alike.len() - 1];
+        let first = part.checks.len();
         if !own.is_empty() {
-            judge(part, lock, &alike[alike.len() - 1], &own);
+            judge(part, lock, load, &own);
+        }
+        for check in &mut part.checks[first..] {
+            check.claim.label = has_settings.then(|| sweep.axis.words(load));
         }
     }
 }

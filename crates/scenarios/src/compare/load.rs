@@ -77,7 +77,7 @@ impl Load {
 
     /// The loads of a comparison in words, for a title. They differ in at most one flag.
     pub fn describe(loads: &[Self]) -> String {
-        let Some(Self { rate, products, work, tail, ttl, processes, .. }) = loads.last() else {
+        let Some(Self { rate, products, work, tail, processes, .. }) = loads.last() else {
             return String::new();
         };
         let range = |value: fn(&Self) -> f64, words: fn(&Self) -> String| {
@@ -108,7 +108,8 @@ impl Load {
             Some(_) => format!("{}ms on average", short(millis(*work))),
             None => range(|it| millis(it.work), |it| duration::format(it.work)),
         };
-        format!("{clients}{products} for {duration} (work {work}, TTL {ttl:?})")
+        let ttl = range(|it| millis(it.ttl), |it| format!("{:?}", it.ttl));
+        format!("{clients}{products} for {duration} (work {work}, TTL {ttl})")
     }
 
     /// How many clients arrive in a run; 0 without a rate.

@@ -4,7 +4,7 @@ use tokio::time::Duration;
 
 use super::load::{Cell, Load};
 use crate::Harness;
-use locklab_cli::CompareArgs;
+use locklab_cli::{CompareArgs, each_once};
 use locklab_locks::{duration, wait::RetryPolicy};
 use locklab_shop::{
     product::Product,
@@ -23,7 +23,7 @@ pub fn poll(args: &CompareArgs) -> Option<Duration> {
         }
         None => is_redis_lock(lock),
     };
-    let is_default = !args.rate.is_empty() && args.base.is_none();
+    let is_default = !args.rate.is_empty() && args.base.is_empty();
     (is_default && args.lock.iter().copied().any(polls)).then(|| POLL.min(args.cap))
 }
 
@@ -35,7 +35,7 @@ pub fn listed(args: &CompareArgs, lock: StrategyId) -> Vec<RetryPolicy> {
 
 /// The policy of a sweep without `--retry`: the way in which most clients of this lock wait.
 pub async fn usual(harness: &Harness, args: &CompareArgs, lock: StrategyId) -> RetryPolicy {
-    if args.base.is_some() || !args.rate.is_empty() && is_redis_lock(lock) {
+    if !args.base.is_empty() || !args.rate.is_empty() && is_redis_lock(lock) {
         return RetryPolicy::Fixed;
     }
     let manager = harness.lab.shop().lock_manager_of(lock);
@@ -48,11 +48,16 @@ pub async fn usual(harness: &Harness, args: &CompareArgs, lock: StrategyId) -> R
 }
 
 /// How the Redis locks waited under their [`usual`] policy, as the end of an answer.
-pub fn note(cells: &[Cell], load: &Load) -> Option<String> {
+pub fn note(cells: &[Cell], loads: &[Load]) -> Option<String> {
     let cell = cells.iter().find(|it| is_redis_lock(it.lock))?;
     let waited = match cell.policy {
         RetryPolicy::Fixed => {
-            format!("polled every {}", duration::format(load.race(*cell).retry.base))
+            let delays =
+                each_once(&Vec::from_iter(loads.iter().map(|it| it.race(*cell).retry.base)));
+            format!(
+                "polled every {}",
+                Vec::from_iter(delays.into_iter().map(duration::format)).join(" or ")
+            )
         }
         RetryPolicy::Notify => "ran with retry=notify, although most libraries poll".to_owned(),
         _ => return None,

@@ -1,22 +1,28 @@
 //! Ranks strategies and retry policies, for clients that arrive at a rate or purchase in a loop.
 
-use std::{cmp::Ordering, ptr};
+use std::{cmp::Ordering, ptr, time::Duration};
 
 use super::{
+    axis::Axis,
     benchmark_run::Sample,
     checks,
     load::{Cell, Load},
-    sweep::Axis,
+    report::UNKNOWN,
+    sweep::Sweep,
     sweep_point::Point,
 };
-use locklab_report::LockOutcome;
+use locklab_cli::CompareArgs;
+use locklab_report::{Column, LockOutcome};
+use locklab_shop::strategy::StrategyId;
 
-/// The points of one strategy with one retry policy.
+/// The points of one strategy with one retry policy, and with one value of a swept setting.
 pub struct Series {
-    pub strategy: &'static str,
+    pub lock: StrategyId,
     /// The retry policy, unless it has no effect.
     pub retry: Option<&'static str>,
-    /// Whether the strategy has further series.
+    /// The setting, such as `ttl=2s`, unless it has no effect.
+    pub setting: Option<String>,
+    /// Whether the strategy has further retry policies.
     pub has_siblings: bool,
     pub is_ranked: bool,
     /// Why the strategy cannot win, such as an oversell.
@@ -26,32 +32,67 @@ pub struct Series {
 }
 
 impl Series {
-    /// A series for each of `cells` that was measured.
-    pub fn all(
-        cells: &[Cell],
-        loads: &[Load],
-        samples: &[Sample],
-        sized_pools: &[&str],
-    ) -> Vec<Self> {
-        let series = |&cell: &Cell| {
-            let has_siblings = cells.iter().any(|it| it.lock == cell.lock && *it != cell);
-            let retry = cell.lock.definition().uses_retry_policy().then(|| cell.policy.name());
-            let strategy = cell.lock.name();
+    /// The series that were measured, in the order of the flags.
+    pub fn all(cells: &[Cell], sweep: &Sweep, samples: &[Sample], args: &CompareArgs) -> Vec<Self> {
+        let axis = sweep.axis;
+        let series = |cell: Cell, loads: &[Load]| {
+            let Cell { lock, policy } = cell;
             let point = |load: &Load| {
-                let runs =
-                    samples.iter().filter(|it| it.load == *load && it.is_of(strategy, retry));
-                Point::of(&Vec::from_iter(runs), sized_pools)
+                let runs = samples.iter().filter(|it| it.load == *load && it.cell == cell);
+                Point::of(&Vec::from_iter(runs), args)
             };
             Self {
-                strategy,
-                retry,
-                has_siblings,
+                lock,
+                retry: lock.definition().uses_retry_policy().then(|| policy.name()),
+                setting: (axis.is_setting() && axis.affects(lock)).then(|| axis.words(&loads[0])),
+                has_siblings: cells.iter().any(|it| it.lock == lock && *it != cell),
                 is_ranked: cell.is_ranked(samples),
                 warning: warning(cell, loads, samples),
                 points: loads.iter().filter_map(point).collect(),
             }
         };
-        cells.iter().map(series).filter(|it| !it.points.is_empty()).collect()
+        let all = cells.iter().flat_map(|&cell| {
+            let groups = sweep.loads_of(cell.lock).chunk_by(|_, _| !axis.is_setting());
+            groups.map(move |loads| series(cell, loads))
+        });
+        all.filter(|it| !it.points.is_empty()).collect()
+    }
+
+    /// What tells it from the other series of its strategy.
+    pub fn details(&self) -> Vec<String> {
+        let retry = self.retry.filter(|_| self.has_siblings).map(|it| format!("retry={it}"));
+        retry.into_iter().chain(self.setting.clone()).collect()
+    }
+
+    /// Its name in a chart.
+    pub fn label(&self) -> String {
+        [vec![self.lock.name().to_owned()], self.details()].concat().join(", ")
+    }
+
+    /// Its name in a sentence.
+    pub fn name(&self) -> String {
+        let mut name = format!("`{}`", self.lock.name());
+        if !self.details().is_empty() {
+            name += &format!(" with {}", self.details().join(" and "));
+        }
+        name + &self.warning.map(|it| format!(" ({it})")).unwrap_or_default()
+    }
+
+    /// The columns that identify a point in a table.
+    pub fn key_columns(axis: Axis) -> [Column; 3] {
+        [("strategy", "strategy"), ("retry", "retry"), ("value", axis.heading())]
+    }
+
+    /// The cells of [`Self::key_columns`].
+    pub fn keys(&self, axis: Axis, point: &Point) -> [String; 3] {
+        let value = axis.affects(self.lock).then(|| axis.value(&point.load).to_string());
+        [Some(self.lock.name()), self.retry, value.as_deref()]
+            .map(|it| it.unwrap_or(UNKNOWN).to_owned())
+    }
+
+    /// Whether the two differ at most in their retry policy.
+    fn is_variant_of(&self, other: &Self) -> bool {
+        self.lock == other.lock && self.setting == other.setting
     }
 
     /// The point by which it is ranked: the heaviest load that it copes with, or simply the
@@ -83,12 +124,15 @@ impl Series {
     }
 }
 
-/// What went wrong in a strategy's runs, or else whether it can oversell.
+/// What went wrong in a strategy's runs with the TTL of these loads, or else whether it can oversell.
 fn warning(cell: Cell, loads: &[Load], samples: &[Sample]) -> Option<&'static str> {
-    let own = samples.iter().filter(|it| it.cell.lock == cell.lock);
-    let failure = own.filter_map(|it| it.outcome).max().filter(|outcome| !outcome.is_right());
+    let own = samples.iter().filter(|it| it.cell.lock == cell.lock && it.load.ttl == loads[0].ttl);
+    let failure = own.clone().filter_map(|it| it.outcome).max().filter(|it| !it.is_right());
+    // A hold also includes round trips, so a lease can expire although the work fits in it.
+    let has_expired = own.clone().any(|it| it.ttl_violated > 0);
     let expires = |load: &Load| {
-        load.tail.is_some_and(|tail| checks::oversells_with(tail.longest, cell, load))
+        let longest = load.tail.map_or(load.work, |it| it.longest);
+        checks::oversells_with(if has_expired { Duration::MAX } else { longest }, cell, load)
     };
     let is_unsafe = !cell.lock.definition().is_safe_on_many() || loads.iter().any(expires);
     failure.map(LockOutcome::words).or(is_unsafe.then_some("unsafe"))
@@ -100,7 +144,6 @@ pub struct Ranking<'a>(pub Vec<&'a Series>);
 /// The best safe series, and whether its lead is significant.
 pub struct Verdict<'a> {
     pub first: &'a Series,
-    pub has_rivals: bool,
     /// The rivals that it has not clearly beaten.
     pub tied: Vec<&'a Series>,
 }
@@ -113,14 +156,14 @@ impl<'a> Ranking<'a> {
         let latency = |it: &Series| it.highest().map(|it| (it.turns_clients_away(), it.p99_ms));
         let key = |it: &Series| {
             let point = it.highest();
-            let load = point.map_or(f64::INFINITY, |it| -axis.value(&it.load));
+            let load = point.map_or(f64::INFINITY, |it| -axis.of_load().value(&it.load));
             let sold = point.filter(|it| it.load.rate.is_none()).map(|it| -it.throughput.median);
             (!it.is_ranked, it.warning.is_some(), load, sold, latency(it))
         };
         let mut sorted: Vec<&Series> = all.iter().collect();
         sorted.sort_by(|one, other| key(one).partial_cmp(&key(other)).unwrap_or(Ordering::Equal));
         let is_passed_over = |series: &&Series| {
-            let own = || sorted.iter().filter(|it| it.strategy == series.strategy && it.is_ranked);
+            let own = || sorted.iter().filter(|it| it.is_variant_of(series) && it.is_ranked);
             let Some(top) = own().next() else { return false };
             let is_better = |it: &Series| !series.sells_like(top) || latency(it) < latency(series);
             own().any(|it| it.sells_like(top) && is_better(it))
@@ -130,23 +173,21 @@ impl<'a> Ranking<'a> {
         Self([best, passed_over].concat())
     }
 
-    /// The best series of each strategy.
+    /// The best series of each strategy, and of each value of a setting.
     pub fn best(&self) -> Vec<&'a Series> {
         first_of_each_strategy(self.0.iter().copied().filter(|it| it.is_ranked))
     }
 
-    /// `None` if no strategy is safe. The rivals are the other strategies, or else the other
-    /// policies of the only one.
+    /// `None` if no strategy is safe. The rivals are the other strategies and settings, or else
+    /// the other policies of the only one.
     pub fn verdict(&self) -> Option<Verdict<'a>> {
         let safe = || self.0.iter().copied().filter(|it| it.is_ranked && it.warning.is_none());
         let first = safe().next()?;
-        let is_alone = safe().all(|it| it.strategy == first.strategy);
-        let is_rival =
-            |it: &&Series| it.strategy != first.strategy || is_alone && !ptr::eq(*it, first);
+        let is_alone = safe().all(|it| it.is_variant_of(first));
+        let is_rival = |it: &&Series| !it.is_variant_of(first) || is_alone && !ptr::eq(*it, first);
         let tied = safe().filter(is_rival).filter(|it| is_tied(first, it));
         Some(Verdict {
             first,
-            has_rivals: safe().any(|it| is_rival(&it)),
             tied: if is_alone { tied.collect() } else { first_of_each_strategy(tied) },
         })
     }
@@ -155,7 +196,7 @@ impl<'a> Ranking<'a> {
 fn first_of_each_strategy<'a>(all: impl Iterator<Item = &'a Series>) -> Vec<&'a Series> {
     let mut firsts: Vec<&Series> = Vec::new();
     for series in all {
-        if firsts.iter().all(|it| it.strategy != series.strategy) {
+        if firsts.iter().all(|it| !it.is_variant_of(series)) {
             firsts.push(series);
         }
     }
@@ -172,7 +213,7 @@ fn is_tied(first: &Series, rival: &Series) -> bool {
         match best.load.rate {
             _ if best.throughput.count == 1 || point.throughput.count == 1 => true,
             Some(_) => is_as_fast,
-            None => rival.sells_like(first) && (is_as_fast || rival.strategy != first.strategy),
+            None => rival.sells_like(first) && (is_as_fast || rival.lock != first.lock),
         }
     });
     is_close || rival.possible_limit().is_some()
@@ -195,7 +236,11 @@ pub(super) mod tests {
             contention: 0.9,
             p50_ms: 1.0,
             p99_ms: run_p99s_ms.median,
+            max_ms: run_p99s_ms.max,
+            p99_target_ms: None,
             run_p99s_ms,
+            attempts: 1.0,
+            failure: None,
             has_backlog: false,
             utilisation: 0.5,
             bottleneck: Some(Bottleneck::Lock),
@@ -206,8 +251,9 @@ pub(super) mod tests {
 
     pub fn series(strategy: &'static str, points: Vec<Point>) -> Series {
         Series {
-            strategy,
+            lock: strategy.parse().unwrap(),
             retry: None,
+            setting: None,
             has_siblings: false,
             is_ranked: true,
             warning: None,
@@ -219,7 +265,7 @@ pub(super) mod tests {
     fn policies_with_overlapping_throughput_rank_by_p99_if_their_clients_buy() {
         let policy = |retry, sold: &[f64], p99_ms: f64, turned_away| Series {
             retry: Some(retry),
-            ..series("a", vec![Point { turned_away, ..point(None, sold, &[p99_ms; 2]) }])
+            ..series("safe", vec![Point { turned_away, ..point(None, sold, &[p99_ms; 2]) }])
         };
         let all = [
             policy("none", &[50.0, 60.0], 1.0, 0.9),

@@ -117,7 +117,7 @@ pub fn side_by_side(
 ) -> Part {
     let best = ranking.best().into_iter().filter_map(|series| {
         let samples =
-            Vec::from_iter(samples.iter().filter(|it| it.is_of(series.strategy, series.retry)));
+            Vec::from_iter(samples.iter().filter(|it| it.is_of(series.lock.name(), series.retry)));
         Some((CellSamples { cell: samples.first()?.cell, samples }, series))
     });
     let best: Vec<_> = best.collect();
@@ -181,8 +181,8 @@ pub fn side_by_side(
 /// and had none.
 pub fn answer(ranking: &Ranking<'_>) -> Option<String> {
     let name = |series: &Series| match series.retry {
-        Some(retry) => format!("`{}` with retry={retry}", series.strategy),
-        None => format!("`{}`", series.strategy),
+        Some(retry) => format!("`{}` with retry={retry}", series.lock.name()),
+        None => format!("`{}`", series.lock.name()),
     };
     let Verdict { first, tied, .. } = ranking.verdict()?;
     let best = first.highest()?;
@@ -382,9 +382,9 @@ const TABLES: [(&str, &str, &[Column]); 4] = [
 mod tests {
     use super::*;
     use crate::compare::{
+        axis::Axis,
         bottleneck::Bottleneck,
         ranking::tests::{point, series},
-        sweep::Axis,
     };
 
     fn looping((name, sold): (&'static str, &[f64])) -> Series {
@@ -401,13 +401,13 @@ mod tests {
 
     #[test]
     fn rival_at_a_limit_of_the_setup_has_not_lost() {
-        let mut all = [looping(("a", &[600.0, 610.0])), looping(("b", &[190.0, 200.0]))];
+        let mut all = [looping(("safe", &[600.0, 610.0])), looping(("fenced", &[190.0, 200.0]))];
         all[0].points[0].turned_away = 0.4;
         for limit in [Bottleneck::Pool("--pool"), Bottleneck::PoolOrRow("--pool")] {
             all[1].points[0].bottleneck = Some(limit);
             let expected = format!(
-                "No clear winner: `a` sold 605 units/s (600 to 610), but 40% of its purchases \
-                 failed. `b` was limited by {}. Raise --pool.",
+                "No clear winner: `safe` sold 605 units/s (600 to 610), but 40% of its purchases \
+                 failed. `fenced` was limited by {}. Raise --pool.",
                 limit.name()
             );
             assert_eq!(answer(&all), Some(expected));

@@ -1,9 +1,10 @@
 //! The Settings table of a comparison.
 
 use super::{
+    axis::Axis,
     load::{Cell, Load},
     report::UNKNOWN,
-    sweep::{Axis, Sweep},
+    sweep::Sweep,
 };
 use crate::harness::settings::Settings;
 use locklab_cli::{Config, each_once, waits_on_connection};
@@ -13,7 +14,7 @@ use locklab_shop::strategy::server::Backend;
 /// One table of what was recorded for each load. `policies` are those that the results show.
 pub fn table(
     config: &Config,
-    sweep: Option<&Sweep>,
+    sweep: &Sweep,
     recorded: &[(Load, Settings)],
     cells: &[Cell],
     policies: &[&str],
@@ -34,9 +35,9 @@ pub fn table(
     if rows.iter().any(|(row, _)| is_shown(row)) {
         rows.retain(|(row, _)| is_shown(row));
     }
-    let differs_by_rate = sweep.is_some_and(|it| it.axis == Axis::Rate)
-        && rows.iter().any(|(_, rates)| rates.len() < recorded.len());
-    let holds = sweep.and_then(|it| it.holds.as_ref());
+    let differs_by_rate =
+        sweep.axis == Axis::Rate && rows.iter().any(|(_, rates)| rates.len() < recorded.len());
+    let holds = sweep.holds.as_ref();
 
     let row = |(mut row, rates): (Vec<String>, Vec<String>)| {
         for (column, cell) in table.column_ids.iter().zip(&mut row) {
@@ -59,8 +60,9 @@ pub fn table(
     let [pool_size, waiter_limit] = pool_cells(config, cells);
     table.add_column(("pool-size", "pool"), &pool_size);
     table.add_column(("waiter-limit", "waiter limit"), &waiter_limit);
-    // Rows may differ only in their work or their retry policy.
-    let keys = if table.rows.len() > 1 { retry + 1 } else { 1 };
+    // Rows may differ only up to their retry policy, or in its base, which follows it.
+    let last_key = retry + usize::from(sweep.axis == Axis::Base);
+    let keys = if table.rows.len() > 1 { last_key + 1 } else { 1 };
     Some(table.with_keys(keys))
 }
 

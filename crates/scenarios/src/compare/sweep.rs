@@ -2,12 +2,11 @@
 
 use tokio::time::Duration;
 
-use super::{holds::Holds, load::Load, policies};
+use super::{axis::Axis, holds::Holds, load::Load, policies};
 use crate::ScenarioError;
-use locklab_cli::{CompareArgs, Config};
-use locklab_locks::duration;
+use locklab_cli::{CompareArgs, Config, each_once};
 use locklab_report::counted;
-use locklab_shop::measure::clock::millis;
+use locklab_shop::strategy::StrategyId;
 
 /// How many purchases the runs of one value should have in all, so that ten are above the p99.
 const PURCHASES_FOR_P99: f64 = 1_000.0;
@@ -24,80 +23,34 @@ const ARRIVALS_MAX: usize = 500_000;
 const WARM_UP_CLIENTS: u32 = 20;
 const WARM_UP_WORK_MAX: Duration = Duration::from_millis(10);
 
-/// The flag whose values a sweep measures.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Axis {
-    Rate,
-    Concurrency,
-    Work,
-}
-
-impl Axis {
-    pub fn value(self, load: &Load) -> f64 {
-        match self {
-            Self::Rate => load.rate.unwrap_or_default(),
-            Self::Concurrency => load.buyers.into(),
-            Self::Work => millis(load.work),
-        }
-    }
-
-    /// The value with its unit, for a sentence.
-    pub fn words(self, load: &Load) -> String {
-        match self {
-            Self::Rate => format!("{}/s", self.value(load)),
-            Self::Concurrency => counted(load.buyers.into(), "client", "clients"),
-            Self::Work => match load.rate {
-                Some(rate) => format!("{rate}/s and {} of work", duration::format(load.work)),
-                None => format!("{} of work", duration::format(load.work)),
-            },
-        }
-    }
-
-    /// The heading of a column of values.
-    pub fn heading(self) -> &'static str {
-        match self {
-            Self::Rate => "rate",
-            Self::Concurrency => "clients",
-            Self::Work => "work ms",
-        }
-    }
-
-    /// The title of a chart's axis.
-    pub fn label(self) -> &'static str {
-        match self {
-            Self::Rate => "arrivals per second",
-            Self::Concurrency => "clients",
-            Self::Work => "work, ms",
-        }
-    }
-}
-
-/// Loads that differ in one flag. `--rate` with one value is a sweep too.
+/// The loads of a comparison. They differ in at most one flag.
 pub struct Sweep {
     pub axis: Axis,
-    /// In ascending order of their values.
+    /// In ascending order, but the values of a setting as typed.
     pub loads: Vec<Load>,
     pub holds: Option<Holds>,
 }
 
+/// How long it takes to run each of these loads `runs` times, in words.
+pub fn estimate(loads: &[Load], runs: u32) -> String {
+    let seconds = (loads.iter().map(|it| it.duration).sum::<Duration>() * runs).as_secs();
+    let time = match seconds {
+        0..100 => format!("{} s", seconds.max(1)),
+        _ => format!("{} min", seconds.div_ceil(60)),
+    };
+    let runs = counted(u64::from(runs) * loads.len() as u64, "run", "runs");
+    format!("{runs} will take about {time}, or longer under overload")
+}
+
 impl Sweep {
-    /// How long the sweep takes if each load is run this often, in words.
-    pub fn estimate(&self, runs: u32) -> String {
-        let seconds = (self.loads.iter().map(|it| it.duration).sum::<Duration>() * runs).as_secs();
-        let time = match seconds {
-            0..100 => format!("{} s", seconds.max(1)),
-            _ => format!("{} min", seconds.div_ceil(60)),
-        };
-        let runs = counted(u64::from(runs) * self.loads.len() as u64, "run", "runs");
-        format!("{runs} will take about {time}, or longer under overload")
+    /// The loads with which a strategy is measured.
+    pub fn loads_of(&self, lock: StrategyId) -> &[Load] {
+        if self.axis.affects(lock) { &self.loads } else { &self.loads[..1] }
     }
 }
 
-/// The heaviest load that the flags ask for, and the sweep if there is one.
-pub async fn read(
-    args: &CompareArgs,
-    config: &Config,
-) -> Result<(Load, Option<Sweep>), ScenarioError> {
+/// The loads that the flags ask for.
+pub async fn read(args: &CompareArgs, config: &Config) -> Result<Sweep, ScenarioError> {
     let CompareArgs { rate: rates, concurrency: concurrencies, work: works, .. } = args;
     check_flags(args)?;
     let holds = match &args.holds {
@@ -111,7 +64,7 @@ pub async fn read(
         duration: args.duration.unwrap_or_default(),
         work: holds.as_ref().map_or(works[0], Holds::mean),
         tail: holds.as_ref().map(Holds::tail),
-        ttl: args.ttl,
+        ttl: args.ttl[0],
         base: args.base(),
         poll: policies::poll(args),
         cap: args.cap,
@@ -119,32 +72,38 @@ pub async fn read(
         max_retries: args.max_retries,
         processes: args.processes,
     };
-    if !args.is_sweep() {
-        return Ok((load, None));
-    }
-    let (axis, mut loads): (Axis, Vec<Load>) = if works.len() > 1 {
+    let (axis, mut loads): (Axis, Vec<Load>) = if args.ttl.len() > 1 {
+        (Axis::Ttl, args.ttl.iter().map(|&ttl| Load { ttl, ..load }).collect())
+    } else if args.base.len() > 1 {
+        (Axis::Base, args.base.iter().map(|&base| Load { base, ..load }).collect())
+    } else if works.len() > 1 {
         (Axis::Work, works.iter().map(|&work| Load { work, ..load }).collect())
-    } else if concurrencies.len() > 1 {
+    } else if rates.is_empty() {
         (Axis::Concurrency, concurrencies.iter().map(|&buyers| Load { buyers, ..load }).collect())
     } else {
         (Axis::Rate, rates.iter().map(|&rate| Load { rate: Some(rate), ..load }).collect())
     };
-    loads.sort_by(|one, other| axis.value(one).total_cmp(&axis.value(other)));
-    loads.dedup();
-    for load in &mut loads {
-        if args.duration.is_none() {
-            load.duration = default_duration(load, args.runs);
-        }
-        check_arrivals(load)?;
+    if !axis.is_setting() {
+        loads.sort_by(|one, other| axis.value(one).total_cmp(&axis.value(other)));
     }
-    Ok((loads[loads.len() - 1], Some(Sweep { axis, loads, holds })))
+    for own in &mut loads {
+        // Only the default of --cap can be below --base.
+        own.cap = own.cap.max(own.base);
+        if args.duration.is_none() {
+            // The values of a setting need one duration, to get the same arrivals.
+            own.duration = default_duration(if axis.is_setting() { &load } else { own }, args.runs);
+        }
+        check_arrivals(own)?;
+    }
+    Ok(Sweep { axis, loads: each_once(&loads), holds })
 }
 
 fn check_flags(args: &CompareArgs) -> Result<(), String> {
-    let CompareArgs { rate: rates, concurrency: concurrencies, work: works, .. } = args;
-    let is_open = !rates.is_empty();
+    let CompareArgs { rate, concurrency, work, ttl, base, .. } = args;
+    let is_open = !rate.is_empty();
+    let lengths = [rate.len(), concurrency.len(), work.len(), ttl.len(), base.len()];
     let closed_max = CompareArgs::CLOSED_DURATION_MAX;
-    let problem = if is_open && !concurrencies.is_empty() {
+    let problem = if is_open && !concurrency.is_empty() {
         "--rate and --concurrency cannot be combined. Use --rate for clients that arrive at random \
          times, or --concurrency for clients that purchase in a loop"
     } else if is_open && args.processes > 1 {
@@ -153,8 +112,15 @@ fn check_flags(args: &CompareArgs) -> Result<(), String> {
     } else if !is_open && args.holds.is_some() {
         "--holds needs --rate. Add the purchases per second, such as --rate=100, or use --work for \
          clients that purchase in a loop"
-    } else if works.len() > 1 && rates.len() + concurrencies.len() > 1 {
-        "only one of --rate, --concurrency and --work can be a list. Give the others one value"
+    } else if !is_open && args.p99.is_some() {
+        "--p99 needs --rate, because clients in a loop slow down with the strategy. Add the \
+         purchases per second, such as --rate=100"
+    } else if !is_open && (ttl.len() > 1 || base.len() > 1) {
+        "a list in --ttl or --base needs --rate, which gives each value the same arrivals. Add the \
+         purchases per second, such as --rate=100"
+    } else if lengths.into_iter().filter(|it| *it > 1).count() > 1 {
+        "only one of --rate, --concurrency, --work, --ttl and --base can be a list. Give the \
+         others one value"
     } else if !is_open && args.duration > Some(closed_max) {
         return Err(format!("--duration can be at most {closed_max:?} without --rate"));
     } else {

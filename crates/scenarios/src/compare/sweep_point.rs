@@ -4,11 +4,15 @@ use super::{
     benchmark_run::Sample,
     bottleneck::{Bottleneck, Evidence, WAKEUPS},
     load::Load,
+    report::percent,
     traffic,
 };
-use locklab_cli::waits_on_connection;
+use locklab_cli::{CompareArgs, waits_on_connection};
 use locklab_locks::{step::Step, wait::RetryPolicy};
-use locklab_report::summary::Summary;
+use locklab_report::{
+    LockOutcome,
+    summary::{Summary, short},
+};
 use locklab_shop::{
     measure::{clock::millis, sample},
     strategy::{StrategyId, server::Store},
@@ -32,8 +36,15 @@ pub struct Point {
     pub p50_ms: f64,
     /// The p99 of the purchases of all runs together.
     pub p99_ms: f64,
+    pub max_ms: f64,
+    /// The highest p99 with which a strategy copes.
+    pub p99_target_ms: Option<f64>,
     /// Each run's own p99.
     pub run_p99s_ms: Summary,
+    /// Attempts per sale.
+    pub attempts: f64,
+    /// The worst result of an audit that failed.
+    pub failure: Option<LockOutcome>,
     /// Whether the backlog grew in the median run.
     pub has_backlog: bool,
     /// The rate times the mean hold, per product. NaN without a rate, or if purchases of a product
@@ -47,9 +58,8 @@ pub struct Point {
 }
 
 impl Point {
-    /// Summarizes runs of the same cell and load. `None` if there are none. `sized_pools` has the
-    /// flags of the pools whose size the user has set.
-    pub fn of(runs: &[&Sample], sized_pools: &[&str]) -> Option<Self> {
+    /// Summarizes runs of the same cell and load. `None` if there are none.
+    pub fn of(runs: &[&Sample], args: &CompareArgs) -> Option<Self> {
         let Sample { cell, load, .. } = **runs.first()?;
         let each = |of: &dyn Fn(&Sample) -> f64| Vec::from_iter(runs.iter().map(|it| of(it)));
         let median = |of: &dyn Fn(&Sample) -> f64| sample::median(&each(of));
@@ -119,12 +129,16 @@ impl Point {
             contention,
             p50_ms: sample::median(&latencies),
             p99_ms: sample::quantile(&latencies, 0.99),
+            max_ms: sample::quantile(&latencies, 1.0),
+            p99_target_ms: args.p99.map(millis),
             run_p99s_ms,
+            attempts: median(&|it| it.tries_per_sale),
+            failure: runs.iter().filter_map(|it| it.outcome).max().filter(|it| !it.is_right()),
             has_backlog: traffic::is_growing(median(&|it| it.traffic.backlog_growth), &load),
             utilisation: rate * mean_hold_s / f64::from(load.products),
             bottleneck: evidence.bottleneck(),
             full_pool: evidence.full_pool(),
-            is_users_pool: load.rate.is_some() && sized_pools.contains(&evidence.pool.0),
+            is_users_pool: load.rate.is_some() && args.sized_pools.contains(&evidence.pool.0),
         })
     }
 
@@ -137,20 +151,53 @@ impl Point {
         self.utilisation > 1.0
     }
 
-    /// Whether the strategy kept up with the arrivals.
     pub fn copes(&self) -> bool {
-        !self.turns_clients_away() && !self.has_backlog && !self.is_overloaded()
+        self.shortfall().is_none()
+    }
+
+    /// What shows that the strategy does not cope with the arrivals, as a clause.
+    pub fn shortfall(&self) -> Option<String> {
+        if let Some(failure) = self.failure {
+            Some(format!("its audit failed ({})", failure.words()))
+        } else if self.turns_clients_away() {
+            Some(format!("{} of its clients bought nothing", percent(self.turned_away)))
+        } else if self.is_overloaded() {
+            Some(format!("the load is {} of the physical limit", percent(self.utilisation)))
+        } else if self.has_backlog {
+            Some("its backlog grew".to_owned())
+        } else {
+            let target_ms = self.p99_target_ms.filter(|it| self.p99_ms > *it)?;
+            Some(format!("its p99 is {} ms, above {target_ms} ms", short(self.p99_ms)))
+        }
+    }
+
+    /// The p99 with its unit, for a sentence.
+    pub fn p99_words(&self) -> String {
+        let bound = if self.is_p99_a_lower_bound() { "at least " } else { "" };
+        format!("{bound}{} ms", short(self.p99_ms))
+    }
+
+    pub fn is_limited_by_machine(&self) -> bool {
+        matches!(self.bottleneck, Some(Bottleneck::Cpu | Bottleneck::Generator))
     }
 
     pub fn is_p99_a_lower_bound(&self) -> bool {
         self.utilisation >= UNSETTLED_UTILISATION
     }
 
+    /// Whether the audit failed, or the work alone needs the lock for more time than there is.
+    fn fails_on_any_setup(&self) -> bool {
+        let Load { rate, work, products, .. } = self.load;
+        let work_share = rate.unwrap_or_default() * work.as_secs_f64() / f64::from(products);
+        self.failure.is_some() || self.is_overloaded() && work_share > 1.0
+    }
+
     /// The limit of the setup that these runs may have met, and what helps.
     pub fn possible_limit(&self) -> Option<String> {
         let is_pool =
             |it: &Bottleneck| matches!(it, Bottleneck::Pool(_) | Bottleneck::PoolOrRow(_));
-        let bottleneck = self.bottleneck.filter(|it| !(self.is_users_pool && is_pool(it)))?;
+        let bottleneck = self.bottleneck.filter(|_| !self.fails_on_any_setup());
+        let bottleneck = bottleneck.filter(|it| !(self.is_users_pool && is_pool(it)))?;
         let fix =
             bottleneck.fix(if self.load.rate.is_some() { "--rate" } else { "--concurrency" })?;
         Some(format!("limited by {}. {fix}", bottleneck.name()))

@@ -1,21 +1,24 @@
 //! The report of a sweep: its answer, a row for each strategy, policy and value, and two charts.
 
 use super::{
+    axis::Axis,
     benchmark_run::Sample,
     bottleneck::Bottleneck,
-    capacity, checks,
-    holds::Holds,
+    capacity, holds_report,
     load::{Cell, Load},
     ranking::{Ranking, Series},
-    report::{self, UNKNOWN, format_number, listed, percent},
-    sweep::{Axis, Sweep},
+    report::{self, format_number, percent},
+    review,
+    sweep::Sweep,
     sweep_point::Point,
 };
-use crate::choose_ttl::hold_times;
-use locklab_cli::each_once;
+use locklab_cli::{CompareArgs, each_once};
 use locklab_lab_report::chart;
-use locklab_locks::duration;
-use locklab_report::{Part, Picture, Table, counted, picture::Curves, summary::Summary};
+use locklab_report::{
+    Part, Picture, Table, counted,
+    picture::{Curves, Group},
+    summary::Summary,
+};
 use locklab_shop::strategy::StrategyId;
 
 /// With fewer purchases, the p99 is the maximum.
@@ -23,14 +26,15 @@ const PURCHASES_MIN: usize = 100;
 
 /// The answer, and the part that supports it.
 pub fn of(
+    args: &CompareArgs,
     sweep: &Sweep,
     cells: &[Cell],
     samples: &[Sample],
     all: &[Series],
 ) -> (Option<String>, Part) {
-    let Sweep { axis, loads, holds } = sweep;
+    let Sweep { axis, loads, .. } = sweep;
     let ranking = Ranking::new(*axis, all);
-    let strategies = each_once(&Vec::from_iter(all.iter().map(|it| it.strategy))).len();
+    let strategies = each_once(&Vec::from_iter(all.iter().map(|it| it.lock))).len();
     let mut part = Part::new(
         "comparison",
         format!(
@@ -40,58 +44,39 @@ pub fn of(
             report::fifo_note(&each_once(&Vec::from_iter(cells.iter().map(|it| it.policy)))),
         ),
     );
-    let heaviest = &loads[loads.len() - 1];
-    let answer = if heaviest.rate.is_some() {
-        part.tables.push(capacity::table(*axis, &ranking));
-        let notes = holds.iter().flat_map(|it| holds_notes(it, cells, heaviest, samples));
-        Some(notes.fold(capacity::answer(*axis, &ranking), |answer, note| answer + " " + &note))
-    } else {
-        let answer = report::answer(&ranking);
-        answer.map(|it| format!("{it} This is the result with {}.", axis.words(heaviest)))
-    };
     part.tables.push(table(*axis, all));
-    part.tables.extend(holds.iter().map(|it| hold_times::input_table(&it.times)));
     let p99 = |it: &Point| (it.p99_ms, it.run_p99s_ms);
     part.pictures.push(chart("p99 latency, including work", "ms", *axis, all, p99));
     let throughput = |it: &Point| (it.throughput.median, it.throughput);
     part.pictures.push(chart("Throughput", "sold/s", *axis, all, throughput));
-    (answer, part)
-}
-
-/// What the reader of an answer must know of the file of `--holds`.
-fn holds_notes(holds: &Holds, cells: &[Cell], load: &Load, samples: &[Sample]) -> Vec<String> {
-    let mut notes = Vec::new();
-    let longest = holds.tail().longest;
-    let expiring = cells.iter().filter(|it| checks::oversells_with(longest, **it, load));
-    let mut unharmed = Vec::new();
-    let ttl = duration::format(load.ttl);
-    for lock in each_once(&Vec::from_iter(expiring.map(|it| it.lock))) {
-        let name = format!("`{}`", lock.name());
-        let own = Vec::from_iter(samples.iter().filter(|it| it.cell.lock == lock));
-        match checks::expired_hold(&own).map(duration::format) {
-            Some(hold) => notes.push(format!(
-                "{name} oversold, because a hold of {hold} outlasted the TTL of {ttl}. Raise --ttl."
-            )),
-            None => unharmed.push(name),
-        }
+    let heaviest = &loads[loads.len() - 1];
+    if heaviest.rate.is_none() {
+        let result = format!("This is the result with {}.", axis.words(heaviest));
+        return (report::answer(&ranking).map(|it| format!("{it} {result}")), part);
     }
-    if !unharmed.is_empty() {
-        notes.push(format!(
-            "{} can oversell, because the longest hold, {}, exceeds the TTL of {ttl}. Raise --ttl.",
-            listed(unharmed),
-            duration::format(longest)
-        ));
+    part.tables.insert(0, capacity::table(*axis, &ranking));
+    holds_report::add(&mut part, sweep, samples, all);
+    let mut sentences = vec![capacity::answer(*axis, &ranking)];
+    let verdict = ranking.verdict().filter(|it| all.len() > 1 && it.first.highest().is_some());
+    if let Some(verdict) = verdict {
+        // The default of --lock begins with no choice of the user.
+        let is_chosen = !args.lock.iter().copied().eq(StrategyId::standard());
+        let baseline = all.iter().find(|it| is_chosen && it.lock == args.lock[0]);
+        sentences.extend(baseline.and_then(|it| review::gain(*axis, &verdict, it)));
+        sentences.push(review::demands(verdict.first));
     }
-    if cells.iter().any(|it| it.lock == StrategyId::Queue) {
-        let note = "`queue` estimates an order's wait from that order's own work, so it turns slow \
-            orders away first.";
-        notes.push(note.to_owned());
-    }
-    notes
+    sentences.extend(holds_report::notes(sweep, cells, samples));
+    (Some(sentences.join(" ")), part)
 }
 
 /// What qualifies the figures of a row.
-fn note(point: &Point) -> String {
+fn note(series: &Series, point: &Point) -> String {
+    if let Some(failure) = point.failure {
+        return format!("the audit failed ({}), so its speed is no merit", failure.words());
+    }
+    if series.setting.is_some() && series.warning.is_some() {
+        return "it can oversell with these settings, so its speed is no merit".to_owned();
+    }
     if let Some(limit) = point.own_limit() {
         return format!("{limit} (docs/capacity.md#limits)");
     }
@@ -121,28 +106,28 @@ fn lower_bound_note(point: &Point) -> Option<String> {
 fn table(axis: Axis, all: &[Series]) -> Table {
     let points = || all.iter().flat_map(|series| series.points.iter().map(move |it| (series, it)));
     let columns = [
-        ("strategy", "strategy"),
-        ("retry", "retry"),
-        ("value", axis.heading()),
         ("throughput", "sold/s"),
         ("turned-away", "failed"),
         ("contention", "contention"),
         ("p50-ms", "p50 ms"),
         ("p99-ms", "p99 ms"),
+        ("max-ms", "max ms"),
+        ("attempts", "attempts per sale"),
         ("note", "note"),
     ];
+    let columns = [&Series::key_columns(axis)[..], &columns].concat();
     let row = |(series, point): (&Series, &Point)| {
-        vec![
-            series.strategy.to_owned(),
-            series.retry.unwrap_or(UNKNOWN).to_owned(),
-            axis.value(&point.load).to_string(),
+        let figures = [
             format_number(point.throughput.median),
             percent(point.turned_away),
             percent(point.contention),
             format_number(point.p50_ms),
             format_number(point.p99_ms),
-            note(point),
-        ]
+            format_number(point.max_ms),
+            format_number(point.attempts),
+            note(series, point),
+        ];
+        [&series.keys(axis, point)[..], &figures].concat()
     };
     let few = match points().any(|(_, it)| it.purchases < PURCHASES_MIN) {
         true => {
@@ -168,16 +153,21 @@ fn chart(
     all: &[Series],
     figure: fn(&Point) -> (f64, Summary),
 ) -> Picture {
-    let curve = |series: &Series| {
-        let name = match series.retry.filter(|_| series.has_siblings) {
-            Some(retry) => format!("{}, retry={retry}", series.strategy),
-            None => series.strategy.to_owned(),
+    if axis.is_setting() {
+        let bar = |series: &Series| {
+            let (value, Summary { min, max, count, .. }) = figure(&series.points[0]);
+            let samples = if count > 1 { vec![min, value, max] } else { vec![value] };
+            Group { is_unsafe: series.warning.is_some(), ..Group::new(&series.label(), samples) }
         };
+        let ranking = Ranking::new(axis, all);
+        return Picture::bars(title, unit, ranking.0.into_iter().map(bar).collect());
+    }
+    let curve = |series: &Series| {
         let points = series.points.iter().flat_map(|point| {
             let (value, Summary { min, max, .. }) = figure(point);
             [min, value, max].map(|it| (axis.value(&point.load), it))
         });
-        chart::curve(&name, points.collect())
+        chart::curve(&series.label(), points.collect())
     };
     let lines = all.iter().map(curve).collect();
     Picture::Lines(Curves {

@@ -1,0 +1,110 @@
+//! Runs the measurements of a comparison.
+
+use rand::{RngExt, SeedableRng, rngs::SmallRng, seq::SliceRandom};
+
+use super::{
+    benchmark_run::Sample,
+    load::{Cell, Load},
+    sweep::Sweep,
+    sweep_point::Point,
+};
+use crate::{
+    Harness, Progress,
+    harness::{progress, settings::Settings},
+};
+use locklab_cli::CompareArgs;
+use locklab_shop::strategy::StrategyId;
+
+/// A run is hopeless if this machine fell behind by this share of its arrivals, and by this many.
+/// Less may be a stall, which the next run does not have.
+const BEHIND_SHARE: f64 = 0.1;
+const BEHIND_MIN: f64 = 100.0;
+
+pub struct Measurements {
+    pub samples: Vec<Sample>,
+    /// The runs that ended in an error.
+    pub failures: Vec<(StrategyId, String)>,
+    /// The settings that the orders of each load had.
+    pub recorded: Vec<(Load, Settings)>,
+}
+
+/// Measures each entry of `plan` once per run, in random order, so that machine noise affects all
+/// alike. The highest rate goes first, so that a machine that is too small shows at once.
+pub async fn run(
+    harness: &Harness,
+    args: &CompareArgs,
+    sweep: &Sweep,
+    mut plan: Vec<(Cell, Load)>,
+) -> Measurements {
+    let runs = args.runs;
+    let recorded = sweep.loads.iter().map(|&load| (load, Settings::default())).collect();
+    let mut all = Measurements { samples: Vec::new(), failures: Vec::new(), recorded };
+    let mut rng = SmallRng::seed_from_u64(args.seed);
+    // Drawn, because with `seed + run`, adjacent seeds would share runs.
+    let seeds: Vec<u64> = (0..runs).map(|_| rng.random()).collect();
+    let bar = Progress::bar(u64::from(runs) * plan.len() as u64, "Comparing strategies");
+    let top_rate = sweep.loads[sweep.loads.len() - 1].rate;
+    let mut hopeless: Vec<(Cell, Load)> = Vec::new();
+    for (run, seed) in (1..).zip(seeds) {
+        plan.shuffle(&mut rng);
+        if let Some(first) = plan.iter().position(|(_, it)| run == 1 && it.rate == top_rate) {
+            plan.swap(0, first);
+        }
+        for &(cell, load) in &plan {
+            let is_as_heavy = |it: &Load| *it == load || it.rate < load.rate;
+            if hopeless.iter().any(|(of, it)| *of == cell && is_as_heavy(it)) {
+                bar.tick();
+                continue;
+            }
+            let name = name(cell, &load, args.is_sweep().then_some(sweep));
+            bar.set_message(format!("Measuring {name}, run {run} of {runs}"));
+            let settings = all.recorded.iter().find(|(of, _)| *of == load);
+            let settings = settings.map(|(_, it)| it.clone()).unwrap_or_default();
+            let measure = cell.measure(harness, &load, sweep.holds.as_ref(), run, seed);
+            match harness.until_stopped(settings.record(measure)).await {
+                None => return all,
+                Some(Ok(sample)) => {
+                    if let Some(limit) = machine_limit(&sample, args).filter(|_| run == 1) {
+                        let mut warning = format!("this machine cannot run {name}. It was {limit}");
+                        if is_hopeless(&sample) {
+                            hopeless.push((cell, load));
+                            warning += ". Locklab skips its other runs from this rate up";
+                        }
+                        bar.suspend(|| progress::announce(&warning));
+                    }
+                    all.samples.push(sample);
+                }
+                Some(Err(error)) => {
+                    all.failures.push((cell.lock, format!("{name}, run {run}: {error}")));
+                }
+            }
+            bar.tick();
+        }
+    }
+    all
+}
+
+fn name(cell: Cell, load: &Load, sweep: Option<&Sweep>) -> String {
+    let mut name = match cell.lock.definition().uses_retry_policy() {
+        true => cell.name(),
+        false => cell.lock.name().to_owned(),
+    };
+    if let Some(Sweep { axis, .. }) = sweep {
+        if axis.is_setting() && axis.affects(cell.lock) {
+            name += &format!(", {}", axis.words(load));
+        }
+        name += &format!(" at {}", axis.of_load().words(load));
+    }
+    name
+}
+
+/// The limit of this machine that kept a run from coping with its rate.
+fn machine_limit(sample: &Sample, args: &CompareArgs) -> Option<String> {
+    sample.load.rate?;
+    Point::of(&[sample], args).filter(|it| !it.copes() && it.is_limited_by_machine())?.own_limit()
+}
+
+fn is_hopeless(Sample { load, sold_per_s, .. }: &Sample) -> bool {
+    let arrivals = load.arrivals() as f64;
+    arrivals - sold_per_s * load.duration.as_secs_f64() >= BEHIND_MIN.max(BEHIND_SHARE * arrivals)
+}
