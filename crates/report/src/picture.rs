@@ -14,6 +14,8 @@ pub enum Picture {
     Distribution(Groups),
     /// The median, minimum and maximum of each group.
     Bars(Groups),
+    /// The shares of some parts in each total.
+    Stacks(Stacks),
     /// One quantity against another.
     Lines(Curves),
     /// A time series that ends now.
@@ -66,6 +68,31 @@ impl Group {
     pub fn new(name: &str, samples: Vec<f64>) -> Self {
         Self { name: name.to_owned(), samples, style: None, is_unsafe: false }
     }
+}
+
+/// Totals that consist of the same parts.
+#[derive(Debug, Serialize)]
+pub struct Stacks {
+    /// The title of the picture.
+    pub title: String,
+    /// The unit of the values.
+    pub unit: &'static str,
+    /// The names of the parts, in the order in which they are stacked.
+    pub parts: Vec<&'static str>,
+    /// The CSS colour of each part. Black text must be readable on it.
+    #[serde(skip)]
+    pub colours: Vec<&'static str>,
+    /// The totals, in the order in which they are shown.
+    pub stacks: Vec<Stack>,
+}
+
+/// A total with a name.
+#[derive(Debug, Serialize)]
+pub struct Stack {
+    /// The name of the total.
+    pub name: String,
+    /// The value of each part.
+    pub values: Vec<f64>,
 }
 
 /// Lines of one quantity against another.

@@ -5,10 +5,12 @@ mod legend;
 mod line_charts;
 mod scale;
 mod shapes;
+mod stacked_bars;
 mod timeline;
 
 pub use self::{
     line_charts::{SMALL, course, course_with_cuts, sweep},
+    stacked_bars::draw as stacks,
     timeline::draw as narrow,
 };
 
@@ -31,6 +33,7 @@ pub fn svg(picture: &Picture) -> Markup {
         Picture::Timeline(timeline) => timeline::draw(timeline, WIDTH),
         Picture::Distribution(groups) => line_charts::distribution(groups),
         Picture::Bars(groups) => bars::draw(groups),
+        Picture::Stacks(stacks) => stacked_bars::draw(stacks, WIDTH),
         Picture::Lines(lines) => line_charts::lines(lines),
         Picture::Course(course) => line_charts::course(course, SMALL),
     }
@@ -54,6 +57,7 @@ pub fn title(picture: &Picture) -> &str {
     match picture {
         Picture::Timeline(timeline) => &timeline.title,
         Picture::Distribution(groups) | Picture::Bars(groups) => &groups.title,
+        Picture::Stacks(stacks) => &stacks.title,
         Picture::Lines(lines) => &lines.title,
         Picture::Course(course) => &course.title,
     }

@@ -35,6 +35,9 @@ pub struct Table {
     /// How many of the first columns identify a row together.
     #[serde(skip)]
     pub keys: usize,
+    /// Whether people do not see a column that has only zeros.
+    #[serde(skip)]
+    pub hides_zeros: bool,
     /// The column headers, with units.
     pub columns: Vec<String>,
     /// The rows. Each has a cell for each column.
@@ -58,6 +61,7 @@ impl Table {
             title: title.into(),
             is_detail: false,
             keys: 1,
+            hides_zeros: false,
             columns,
             rows,
         }
@@ -175,7 +179,9 @@ impl Table {
 
     /// Whether people see a column: one without any value is only in the JSON.
     pub(super) fn is_shown(&self, column: usize) -> bool {
-        let has_value = |row: &Vec<String>| row.get(column).is_some_and(|it| !it.is_empty());
+        let hides_zeros = self.hides_zeros && column >= self.keys;
+        let is_blank = |cell: &String| cell.is_empty() || hides_zeros && cell == "0";
+        let has_value = |row: &Vec<String>| row.get(column).is_some_and(|it| !is_blank(it));
         column == 0 || self.rows.is_empty() || self.rows.iter().any(has_value)
     }
 
