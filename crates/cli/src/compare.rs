@@ -12,7 +12,10 @@ use super::{
     parsers::{each_once, policy, positive_duration, processes, random, seed, ttl, work},
 };
 use locklab_locks::{duration::parse_with_unit, wait::RetryPolicy};
-use locklab_shop::{number, strategy::StrategyId};
+use locklab_shop::{
+    number,
+    strategy::{StrategyId, server::Backend},
+};
 
 /// The default retry policies: one of each kind. The other policies are variants of a back-off.
 const POLICIES: [RetryPolicy; 5] = [
@@ -141,9 +144,9 @@ pub struct CompareArgs {
     #[command(flatten)]
     pub report: OutputArgs,
 
-    /// The flags of the pools whose size the user has set, also by a variable.
+    /// The backends whose pool size the user has set, also by a variable.
     #[arg(skip)]
-    pub sized_pools: Vec<&'static str>,
+    pub sized_pools: Vec<Backend>,
 
     /// The command line that repeats this run, without secrets.
     #[arg(skip)]
@@ -184,14 +187,14 @@ impl CompareArgs {
 }
 
 /// The value of [`CompareArgs::sized_pools`].
-pub(super) fn sized_pools(matches: &ArgMatches) -> Vec<&'static str> {
+pub(super) fn sized_pools(matches: &ArgMatches) -> Vec<Backend> {
     let pools = [
-        ("postgres_pool_size", "--postgres-pool-size"),
-        ("mysql_pool_size", "--mysql-pool-size"),
-        ("redis_pool_size", "--redis-pool-size"),
+        ("postgres_pool_size", Backend::Postgres),
+        ("mysql_pool_size", Backend::MySql),
+        ("redis_pool_size", Backend::Redis),
     ];
     let is_set = |id: &str| matches.value_source(id) > Some(ValueSource::DefaultValue);
-    pools.into_iter().filter(|(id, _)| is_set(id)).map(|(_, flag)| flag).collect()
+    pools.into_iter().filter(|(id, _)| is_set(id)).map(|(_, backend)| backend).collect()
 }
 
 /// Parses a rate, also as reports print it: `400/s`.

@@ -4,13 +4,13 @@
 mod arrivals;
 mod axis;
 pub mod benchmark_run;
-mod bottleneck;
 mod capacity;
 pub mod checks;
 mod gate;
 mod handoff_latency;
 mod holds;
 mod holds_report;
+mod lag;
 pub mod load;
 mod measurements;
 mod policies;
@@ -21,6 +21,8 @@ mod settings;
 mod sweep;
 mod sweep_point;
 mod sweep_report;
+mod time_parts;
+mod time_report;
 mod traffic;
 
 use serde_json::{Value, json};
@@ -91,13 +93,15 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<LabReport, Scena
         part.evidence.extend(own.iter().map(|it| evidence(it, args.is_sweep().then_some(sweep))));
     }
     if !samples.is_empty() {
-        let ranking = Ranking::new(sweep.axis, &all);
         let (mut answer, mut part, shown): (_, _, Vec<&str>) = if args.is_sweep() {
             let (answer, part) = sweep_report::of(args, sweep, &cells, &samples, &all);
             (answer, part, all.iter().filter_map(|it| it.retry).collect())
         } else {
             let policies = args.policies();
-            let part = report::side_by_side(&cells, &policies, &sweep.loads[0], &samples, &ranking);
+            let ranking = Ranking::new(sweep.axis, &all);
+            let mut part =
+                report::side_by_side(&cells, &policies, &sweep.loads[0], &samples, &ranking);
+            time_report::add(&mut part, sweep.axis, false, &all, &ranking);
             (report::answer(&ranking), part, policies.iter().map(|it| it.name()).collect())
         };
         if let Some(note) = policies::note(&cells, &sweep.loads).filter(|_| has_own_policy(args)) {

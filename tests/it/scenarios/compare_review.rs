@@ -37,7 +37,7 @@ async fn p99_decides_whether_a_strategy_copes_and_the_exit_code() {
     assert_eq!(column(&report, "capacity", "value"), ["20"]);
 
     let (code, report) = run(&format!("{load} --p99=199ms")).await;
-    // On a stalled machine, the generator is the limit.
+    // On a stalled machine, the CPU is the limit.
     let expected = if answer(&report).contains("has no result") { 2 } else { 1 };
     assert_eq!(code, expected, "{report:#}");
     assert_eq!(column(&report, "capacity", "value"), ["–"]);
@@ -157,7 +157,7 @@ async fn a_rate_beyond_this_machine_is_announced_at_once_and_not_repeated() {
     let load = "--lock=atomic --rate=10/s,100000 --products=20 --work=0 --duration=200ms --wait=1s";
     let output = compare(&format!("--json {load} --p99=60s")).await;
     let stderr = text(&output.stderr);
-    let warning = stderr.find("this machine cannot run atomic at 100000/s").expect(&stderr);
+    let warning = stderr.find("cannot generate the load for atomic at 100000/s").expect(&stderr);
     assert!(stderr.find(" at 10/s").is_none_or(|it| it > warning), "{stderr}");
     let (code, report) = read(&output);
     assert_eq!(

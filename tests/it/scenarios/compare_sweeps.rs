@@ -59,7 +59,7 @@ async fn every_strategy_gets_the_same_arrivals_and_every_product_an_audit() {
     let sold = Vec::from_iter(list(safe, "audits").iter().map(|it| it["sold"].as_i64().unwrap()));
     assert!(sold.len() == 3 && !sold.contains(&0), "{safe:#}");
     assert_eq!(safe["sold"], sold.iter().sum::<i64>());
-    let charts = list(&report["parts"][2], "pictures").iter().map(|it| &it["y"]);
+    let charts = list(&report["parts"][2], "pictures").iter().filter_map(|it| it.get("y"));
     assert_eq!(json!(Vec::from_iter(charts)), json!(["ms", "sold/s"]));
     assert!(answer(&report).ends_with("docs/capacity.md#your-library."), "{}", answer(&report));
 }
@@ -159,7 +159,7 @@ async fn overload_is_reported_with_every_slow_purchase() {
         assert_eq!(column(&report, "capacity", "breaks-at"), [breaks_at]);
         let traffic = &report["parts"][0]["evidence"][0]["traffic"];
         assert_eq!(numbers(traffic, "latencies_ms").len(), 40);
-        assert_eq!(traffic["generator_lag"]["reached_max_in_flight"], limit.ends_with("=2"));
+        assert_eq!(traffic["generator_lag"]["held_back"] != 0, limit.ends_with("=2"));
         assert!(column(&report, "sweep", "p99-ms")[0].parse::<f64>().unwrap() >= 600.0);
     }
 }
@@ -173,28 +173,6 @@ async fn strategy_that_turns_clients_away_does_not_cope() {
     assert_eq!(numbers(&report["parts"][0]["evidence"][0]["traffic"], "latencies_ms").len(), 20);
 }
 
-/// One connection serves 50 purchases a second, while the rows could serve 1,000.
-#[tokio::test]
-#[ignore = "slow"]
-#[cfg(feature = "slow-tests")]
-async fn small_pool_is_not_blamed_on_the_lock() {
-    let postgres = Postgres::shared().await;
-    let load = ["--lock=postgres-row", "--rate=100", "--products=20", "--work=20ms"];
-    let more = ["--duration=1s", "--postgres-pool-size=1", "--postgres-url", &postgres.url];
-    let report = report(&[&load[..], &more].concat()).await;
-    let usage = &report["parts"][0]["evidence"][0]["traffic"]["usage"];
-    assert!(usage["pool_waiters"]["--postgres-pool-size"].as_f64().unwrap() > 1.0, "{usage}");
-    let settings =
-        ["retry", "pool-size", "waiter-limit"].map(|id| column(&report, "settings", id)[0]);
-    assert_eq!(settings, ["–", "1", "off"]);
-    // On a stalled machine, the generator is the limit.
-    if !answer(&report).contains("has no result") {
-        assert_eq!(column(&report, "capacity", "breaks-at"), ["100"]);
-        assert_eq!(column(&report, "capacity", "cause"), ["a connection pool"]);
-        assert!(column(&report, "sweep", "note")[0].contains("--postgres-pool-size"));
-    }
-}
-
 /// With the waiter limit, the clients of one product take one of the two connections of a process.
 #[tokio::test]
 #[ignore = "slow"]
@@ -206,10 +184,10 @@ async fn waiter_limit_and_pool_waits_reach_child_processes() {
     for lock in ["--lock=postgres-row", "--lock=postgres-advisory"] {
         for (limit, is_full) in [("--waiter-limit=on", false), ("--waiter-limit=off", true)] {
             let report = report(&[&load[..], &pool, &[lock, limit]].concat()).await;
-            let mut runs = list(&report["parts"][0], "evidence").iter();
-            let usage = &runs.find(|it| it["value"] == 12.0).unwrap()["traffic"]["usage"];
-            let waiters = usage["pool_waiters"]["--postgres-pool-size"].as_f64().unwrap();
-            assert_eq!(waiters > 2.5, is_full, "{lock} {limit}: {usage}");
+            // The third row has all purchases of 12 clients.
+            let [pool, work] =
+                ["pool", "work"].map(|it| column(&report, "time", it)[2].parse::<f64>().unwrap());
+            assert_eq!(pool > work, is_full, "{lock} {limit}: {pool} ms");
         }
     }
 }

@@ -5,6 +5,7 @@ mod anomaly;
 mod charge;
 mod choose_ttl;
 mod compare;
+mod compare_bottlenecks;
 mod compare_review;
 mod compare_sweeps;
 mod failover;

@@ -30,49 +30,77 @@ pub(super) fn render(results: &LabReport) -> Markup {
             section.part.panel {
                 (header(part))
                 @if let Some(best) = part.find_table("best") { (ranking(report, best)) }
-                @if let Some(settings) = part.find_table("settings") { (render_table(settings)) }
+                (time_charts(part))
+                @for id in ["bottlenecks", "settings"] { (table(part, id)) }
             }
             (fold("Latency, fairness and cost, by retry policy", &html! {
-                @for table in part.tables.iter().filter(|it| it.is_detail) { (render_table(table)) }
+                @for id in ["latency", "time", "fairness", "cost", "totals"] { (table(part, id)) }
             }))
-            (fold("Charts", &html! { @for picture in &part.pictures { (card(picture)) } }))
+            (fold("Charts", &html! {
+                @for picture in part.pictures.iter().filter(|it| !matches!(it, Picture::Stacks(_))) {
+                    (card(picture))
+                }
+            }))
         }
         (fold_all(report, &html! { "Checks of each strategy" }, &per_strategy))
     }
 }
 
 fn sweep(part: &Part) -> Markup {
-    let table = |id| html! { @if let Some(table) = part.find_table(id) { (render_table(table)) } };
+    let cards = |is_shown: fn(&&Picture) -> bool| {
+        html! { @for picture in part.pictures.iter().filter(is_shown) { (card(picture)) } }
+    };
     html! {
         section.part.panel.sweep {
             (header(part))
-            (table("capacity"))
+            (table(part, "capacity"))
             div.sweep-charts {
                 @for picture in &part.pictures {
                     @if let Picture::Lines(lines) = picture {
-                        figure {
-                            figcaption {
-                                (lines.title)
-                                @if lines.lines.iter().any(|it| has_range(&it.points)) {
-                                    " " small { "Whiskers show the range over runs." }
-                                }
+                        @let caption = html! {
+                            (lines.title)
+                            @if lines.lines.iter().any(|it| has_range(&it.points)) {
+                                " " small { "Whiskers show the range over runs." }
                             }
-                            div.card.large { (svg::sweep(lines, CHART_WIDTH)) }
-                            div.card.small { (svg::sweep(lines, PHONE_WIDTH)) }
-                        }
+                        };
+                        (half_width(&caption, |width| svg::sweep(lines, width)))
                     }
                 }
             }
-            @for picture in part.pictures.iter().filter(|it| matches!(it, Picture::Bars(_))) {
-                (card(picture))
+            (cards(|it| matches!(it, Picture::Bars(_))))
+            (table(part, "sweep"))
+            (time_charts(part))
+            @for id in ["time", "bottlenecks", "holds"] { (table(part, id)) }
+            (cards(|it| matches!(it, Picture::Distribution(_))))
+            @for id in ["input", "settings"] { (table(part, id)) }
+        }
+    }
+}
+
+fn table(part: &Part, id: &str) -> Markup {
+    html! { @if let Some(table) = part.find_table(id) { (render_table(table)) } }
+}
+
+fn time_charts(part: &Part) -> Markup {
+    html! {
+        div.sweep-charts {
+            @for picture in &part.pictures {
+                @if let Picture::Stacks(stacks) = picture {
+                    @let caption = html! { (stacks.title) " " small { "Mean latency, and its parts." } };
+                    (half_width(&caption, |width| svg::stacks(stacks, width)))
+                }
             }
-            (table("sweep"))
-            (table("holds"))
-            @for picture in part.pictures.iter().filter(|it| matches!(it, Picture::Distribution(_))) {
-                (card(picture))
-            }
-            (table("input"))
-            (table("settings"))
+        }
+    }
+}
+
+/// A chart that fits beside another one, and the same for a phone.
+fn half_width(caption: &Markup, draw: impl Fn(i32) -> Markup) -> Markup {
+    html! {
+        figure {
+            figcaption { (caption) }
+            div.card.large { (draw(CHART_WIDTH)) }
+            div.card.small { (draw(PHONE_WIDTH)) }
         }
     }
 }
@@ -82,7 +110,7 @@ fn has_range(points: &[(f64, f64)]) -> bool {
     points.windows(2).any(|pair| pair[0].0 == pair[1].0 && pair[0].1 != pair[1].1)
 }
 
-/// Draws the rows of strategy, retry policy, throughput, p99 latency and failures as bars.
+/// Draws the rows of strategy, retry policy, throughput, latency, failures and attempts as bars.
 /// Strategies that can oversell, or did, are apart from the others: their speed is no merit.
 fn ranking(report: &Report, table: &Table) -> Markup {
     let failure = |name: &str| -> Option<LockOutcome> {
@@ -103,6 +131,7 @@ fn ranking(report: &Report, table: &Table) -> Markup {
                 td.number.rate { (cell(row, 2)) }
                 td.number { (cell(row, 3)) }
                 td.number { (cell(row, 4)) }
+                @for column in [6, 7] { td.number.more { (cell(row, column)) } }
             }
         }
     };
@@ -119,17 +148,18 @@ fn ranking(report: &Report, table: &Table) -> Markup {
                     th scope="col" { "Strategy, best retry policy" }
                     th.meter scope="col" { "Throughput" }
                     @for column in [2, 3, 4] { th.number scope="col" { (cell(&table.columns, column)) } }
+                    @for column in [6, 7] { th.number.more scope="col" { (cell(&table.columns, column)) } }
                 }
             }
             tbody { @for row in safe { (render_row(row)) } }
             @if !apart.is_empty() {
                 tbody.unsafe {
-                    tr { th scope="rowgroup" colspan="5" { "Unsafe: can oversell" } }
+                    tr { th scope="rowgroup" colspan="7" { "Unsafe: can oversell" } }
                     @for row in apart { (render_row(row)) }
                 }
             }
         }
-        p.note { "p99 is the latency of a sale, excluding its work. It omits the purchases that failed." }
+        p.note { "The latencies are those of sales, excluding their work. They omit the purchases that failed." }
     }
 }
 

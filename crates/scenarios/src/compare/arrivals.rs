@@ -26,6 +26,7 @@ use locklab_shop::{
     outcome::Outcome,
     product::Product,
     shop::Shop,
+    time::Part,
 };
 
 /// How well the generator kept to its schedule.
@@ -34,8 +35,8 @@ pub struct GeneratorLag {
     /// How late purchases started, until one had to wait for `--max-in-flight`.
     pub mean_ms: f64,
     pub p99_ms: f64,
-    /// Whether one had to.
-    pub reached_max_in_flight: bool,
+    /// How many arrivals found that limit reached.
+    pub held_back: usize,
     /// How many clients gave up before their purchase could start.
     pub unsent: usize,
 }
@@ -83,16 +84,25 @@ pub async fn run(
     let mut lags_ms = Vec::new();
     let mut unsent = 0;
     let mut record = |ended: Result<Ended, JoinError>| {
-        let Ended { entry, product, is_sent, is_contended, lag } =
+        let Ended { entry, mut receipt, is_sent, lag, task_lag, is_held_back } =
             ended.map_err(io::Error::other)?;
-        purchases.push(entry, product, is_contended);
         unsent += usize::from(!is_sent);
-        lags_ms.extend(lag.map(clock::millis));
+        let mut time = receipt.time;
+        time.add(Part::Locklab, lag);
+        purchases.times.push(time);
+        lags_ms.extend((!is_held_back).then(|| clock::millis(lag)));
+        // The wait for --max-in-flight is no sign of a lack of CPU, so the totals omit it.
+        receipt.time.add(Part::Locklab, if is_held_back { task_lag } else { lag });
+        if is_sent || !is_held_back {
+            purchases.totals.record(&receipt);
+        }
+        purchases.contended += usize::from(receipt.contended == Some(true));
+        purchases.entries.push(entry);
         Ok::<(), io::Error>(())
     };
     // Dropping the set aborts the purchases.
     let mut pending = JoinSet::new();
-    let mut reached_max_in_flight = false;
+    let mut held_back = 0;
     let start_ns = clock::now_ns() + START_DELAY.as_nanos() as u64;
     let start = Instant::now() + START_DELAY;
     for &Arrival { offset, product, work, seed } in arrivals {
@@ -107,11 +117,12 @@ pub async fn run(
             record(ended)?;
         }
         if pending.len() >= harness.config.max_in_flight as usize {
-            reached_max_in_flight = true;
+            held_back += 1;
             pending.join_next().await.map(&mut record).transpose()?;
         }
         let due_ns = start_ns + offset.as_nanos() as u64;
-        let client = Client { order, product, due, due_ns, is_held_back: reached_max_in_flight };
+        let client =
+            Client { order, due, due_ns, spawned: Instant::now(), is_held_back: held_back > 0 };
         pending.spawn(client.purchase(Arc::clone(harness.lab.shop())));
     }
     while let Some(ended) = pending.join_next().await {
@@ -120,31 +131,33 @@ pub async fn run(
     purchases.entries.sort_by_key(|entry| entry.began_ns);
     let mean_ms = sample::mean(&lags_ms);
     let p99_ms = sample::quantile(&lags_ms, 0.99);
-    Ok((purchases, GeneratorLag { mean_ms, p99_ms, reached_max_in_flight, unsent }))
+    Ok((purchases, GeneratorLag { mean_ms, p99_ms, held_back, unsent }))
 }
 
 struct Client {
     order: Order,
-    product: usize,
     due: Instant,
     /// The same time by the machine's clock.
     due_ns: u64,
+    spawned: Instant,
     /// Whether pending purchases may have delayed its start.
     is_held_back: bool,
 }
 
 struct Ended {
     entry: RunEntry,
-    product: usize,
+    receipt: Receipt,
     is_sent: bool,
-    is_contended: bool,
-    /// How late it started, unless it was held back.
-    lag: Option<Duration>,
+    /// How late it started, and how much of that its task waited for a thread.
+    lag: Duration,
+    task_lag: Duration,
+    is_held_back: bool,
 }
 
 impl Client {
     async fn purchase(self, shop: Arc<Shop>) -> Ended {
-        let Self { mut order, product, due, due_ns, is_held_back } = self;
+        let Self { mut order, due, due_ns, spawned, is_held_back } = self;
+        let task_lag = spawned.elapsed();
         let lag = due.elapsed();
         // The wait counts from the scheduled time, which bounds the run.
         order.patience.wait = order.patience.wait.saturating_sub(lag);
@@ -153,13 +166,8 @@ impl Client {
             true => shop.purchase(&order).await,
             false => Receipt { outcome: Outcome::Busy, ..Receipt::blank(1) },
         };
-        Ended {
-            entry: RunEntry::new(0, &order, &receipt, due_ns, clock::now_ns()),
-            product,
-            is_sent,
-            is_contended: receipt.contended == Some(true),
-            lag: (!is_held_back).then_some(lag),
-        }
+        let entry = RunEntry::new(0, &order, &receipt, due_ns, clock::now_ns());
+        Ended { entry, receipt, is_sent, lag, task_lag, is_held_back }
     }
 }
 

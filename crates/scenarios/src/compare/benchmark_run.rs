@@ -1,6 +1,8 @@
 //! One cell of the benchmark matrix: a single run of one strategy with one retry policy. Clients
 //! purchase in a loop, or arrive at a rate.
 
+use std::thread;
+
 use futures_util::{StreamExt, TryStreamExt, stream};
 use serde::Serialize;
 use serde_json::Value;
@@ -8,9 +10,9 @@ use tokio::time::{Duration, Instant};
 
 use super::{
     arrivals::{self, Arrival},
-    bottleneck::Usage,
     handoff_latency::hand_offs,
     holds::Holds,
+    lag,
     load::{Cell, Load},
     traffic::Traffic,
 };
@@ -21,7 +23,6 @@ use crate::{
             self,
             buyer_plan::{Plan, shuffled, spread},
             worker_pool::WorkerPool,
-            worker_process::pool_waits,
         },
         settings,
     },
@@ -142,40 +143,44 @@ impl Cell {
         });
         let arrivals = arrivals::schedule(load, holds, seed);
         let mut generator = None;
-        let (purchases, cpu_times, usage) = if load.processes <= 1 {
-            let waits = pool_waits(&harness.lab);
+        let (purchases, cpu_times, elapsed) = if load.processes <= 1 {
             let started = Instant::now();
             let before = self.cpu_times(&harness.lab, None);
-            let purchases = if load.rate.is_some() {
+            let (purchases, lag) = lag::sampled(async {
+                if load.rate.is_none() {
+                    return race::run(harness, plans, 1).await;
+                }
                 let (purchases, lag) = arrivals::run(harness, &race, &products, &arrivals).await?;
                 generator = Some(lag);
-                purchases
-            } else {
-                race::run(harness, plans, 1).await?
-            };
-            let cpu_times = since(before, self.cpu_times(&harness.lab, None));
-            let usage = Usage::new(started.elapsed(), cpu_times, &waits, &pool_waits(&harness.lab));
-            (purchases, cpu_times, usage)
+                Ok(purchases)
+            })
+            .await;
+            let mut purchases = purchases?;
+            purchases.totals.add(&lag, 1.0);
+            (purchases, since(before, self.cpu_times(&harness.lab, None)), started.elapsed())
         } else {
             // The first purchases of new processes make connections, and are not counted.
             let warm = spread(self.warm_up(harness, load).await?, load.processes);
             let mut processes = settings::unrecorded(WorkerPool::start(harness, warm)).await?;
             processes.race().await?;
             processes.assign(spread(plans, load.processes)).await?;
-            let waits = processes.pool_waits().await?;
             let started = Instant::now();
             let before = self.cpu_times(&harness.lab, Some(&processes));
             let purchases = processes.race().await?;
             let cpu_times = since(before, self.cpu_times(&harness.lab, Some(&processes)));
-            let usage =
-                Usage::new(started.elapsed(), cpu_times, &waits, &processes.pool_waits().await?);
+            let elapsed = started.elapsed();
             processes.end().await?;
-            (purchases, cpu_times, usage)
+            (purchases, cpu_times, elapsed)
         };
         let audits = products.iter().map(|it| FinalState::of(&harness.lab, it, self.lock));
         let states: Vec<FinalState> =
             stream::iter(audits).buffered(PRODUCTS_AT_ONCE).try_collect().await?;
-        let traffic = Traffic::new(self.lock, load, (&arrivals, &purchases), usage, generator);
+        let traffic = Traffic {
+            cpu_share: cpu_share(cpu_times, elapsed),
+            clients_max: harness.config.max_in_flight,
+            generator_lag: generator,
+            ..Traffic::new(self.lock, load, &arrivals, &purchases)
+        };
         let sample = self.summarize(load, run, (&purchases.entries, traffic), &states, cpu_times);
         Ok(Sample { expired_hold: expired_hold(load, &arrivals, &states), ..sample })
     }
@@ -228,7 +233,8 @@ impl Cell {
         let until_ns = began_ns.saturating_add(load.duration.as_nanos() as u64);
         let sales = || entries.iter().filter(|entry| entry.success);
         let in_time = sales().map(|entry| share_in_time(entry.ended_ns, until_ns, load.work));
-        let tries: u64 = entries.iter().map(|entry| 1 + u64::from(entry.retries)).sum();
+        let sent = entries.len() - traffic.generator_lag.map_or(0, |it| it.unsent);
+        let tries = sent as u64 + traffic.retries;
         let units = |buyer| sales().filter(|entry| entry.buyer == buyer).count() as f64;
         let units: Vec<f64> = (0..buyers).map(units).collect();
         let longest = (0..buyers).map(|buyer| {
@@ -301,6 +307,13 @@ fn longest_gap(began_ns: u64, mut sold_ns: Vec<u64>, ended_ns: u64) -> u64 {
     sold_ns.extend([began_ns, ended_ns]);
     sold_ns.sort_unstable();
     sold_ns.windows(2).map(|pair| pair[1] - pair[0]).max().unwrap_or_default()
+}
+
+/// The share of all cores that was used. Servers that are not embedded do not count.
+fn cpu_share(used: CpuTimes, elapsed: Duration) -> Option<f64> {
+    let cores = thread::available_parallelism().ok()?.get() as f64;
+    let used = used[0]? + used[1].unwrap_or_default();
+    Some(used.as_secs_f64() / elapsed.as_secs_f64() / cores)
 }
 
 fn since(before: CpuTimes, after: CpuTimes) -> CpuTimes {

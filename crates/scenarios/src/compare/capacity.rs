@@ -2,7 +2,6 @@
 
 use super::{
     axis::Axis,
-    bottleneck::Bottleneck,
     ranking::{Ranking, Series, Verdict},
     report::{UNKNOWN, listed},
     sweep_point::Point,
@@ -96,9 +95,8 @@ fn p99_with_range(Point { p99_ms, run_p99s_ms: runs, .. }: &Point) -> String {
 
 /// Why a strategy does not cope: the bottleneck, or else only what was seen.
 fn cause(point: &Point) -> String {
-    match point.bottleneck {
-        Some(bottleneck) => bottleneck.name(),
-        None if point.is_overloaded() && !point.contention.is_nan() => Bottleneck::Lock.name(),
+    match point.cause() {
+        Some(cause) => cause.name(),
         None if point.turns_clients_away() => "clients turned away",
         None if point.has_backlog || point.is_overloaded() => "growing backlog",
         None => "p99 above the target",
@@ -109,7 +107,8 @@ fn cause(point: &Point) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::compare::ranking::tests as example;
+    use crate::compare::ranking::tests::{self as example, found};
+    use locklab_shop::bottleneck::Cause;
 
     /// A strategy with this range of p99 at 100/s and at 200/s, and a backlog above `capacity`.
     fn series(strategy: &'static str, capacity: f64, p99_ms: &[f64]) -> Series {
@@ -147,8 +146,8 @@ mod tests {
     #[test]
     fn overlapping_ranges_single_runs_and_own_limits_are_a_tie() {
         let mut pooled = series("fenced", 100.0, &[1.0, 2.0]);
-        pooled.points[1].bottleneck = Some(Bottleneck::Pool("--pool"));
-        assert!(sentence(Axis::Rate, &pooled).ends_with("a connection pool. Raise --pool."));
+        pooled.points[1].bottleneck = Some(found(Cause::Pool));
+        assert!(sentence(Axis::Rate, &pooled).ends_with("a connection pool. Fix pool."));
         for other in
             [series("fenced", 200.0, &[50.0, 90.0]), series("fenced", 200.0, &[90.0]), pooled]
         {
@@ -175,18 +174,17 @@ mod tests {
 
     #[test]
     fn limit_of_the_setup_is_no_breaking_point() {
-        for (bottleneck, expected) in [
-            (Some(Bottleneck::Generator), ["–", "the load generator"]),
-            (Some(Bottleneck::Cpu), ["–", "this machine's CPU"]),
-            (Some(Bottleneck::Pool("--pool")), ["–", "a connection pool"]),
-            (Some(Bottleneck::MaxInFlight), ["–", "the limit on pending purchases"]),
-            (Some(Bottleneck::Errors), ["–", "backend errors"]),
-            (Some(Bottleneck::RetryDelay), ["200", "the retry delay"]),
-            (Some(Bottleneck::Conflicts), ["200", "write conflicts"]),
+        for (cause, expected) in [
+            (Some(Cause::Generator), ["–", "the load generator"]),
+            (Some(Cause::Cpu), ["–", "Locklab's CPU"]),
+            (Some(Cause::Pool), ["–", "a connection pool"]),
+            (Some(Cause::BackendErrors), ["–", "backend errors"]),
+            (Some(Cause::RetryDelay), ["200", "the retry delay"]),
+            (Some(Cause::Conflicts), ["200", "version conflicts"]),
             (None, ["200", "growing backlog"]),
         ] {
             let mut limited = series("safe", 100.0, &[1.0]);
-            limited.points[1].bottleneck = bottleneck;
+            limited.points[1].bottleneck = cause.map(found);
             assert_eq!(rows(&[limited])[0][4..], expected);
         }
     }
@@ -194,7 +192,7 @@ mod tests {
     #[test]
     fn pool_of_the_users_size_is_a_breaking_point_and_can_lose() {
         let mut pooled = series("fenced", 100.0, &[1.0, 2.0]);
-        pooled.points[1].bottleneck = Some(Bottleneck::Pool("--pool"));
+        pooled.points[1].bottleneck = Some(found(Cause::Pool));
         pooled.points[1].is_users_pool = true;
         let all = [pooled, series("safe", 200.0, &[30.0, 50.0])];
         assert_eq!(rows(&all)[1][4..], ["200", "a connection pool"]);

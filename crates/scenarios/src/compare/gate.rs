@@ -21,7 +21,10 @@ pub fn judge(part: &mut Part, sweep: &Sweep, series: &Series, p99: Duration) {
     let seen = |point: &Point| {
         let result = match (point.shortfall(), point.own_limit()) {
             (None, _) => format!("its p99 is {}", point.p99_words()),
-            (Some(shortfall), None) => shortfall,
+            (Some(shortfall), None) => match point.cause().filter(|_| point.failure.is_none()) {
+                Some(cause) => format!("{shortfall}. The cause is {}", cause.name()),
+                None => shortfall,
+            },
             (Some(shortfall), Some(limit)) => format!("{shortfall}, but it was {limit}"),
         };
         format!("At {}, {result}.", sweep.axis.of_load().words(&point.load))
@@ -44,7 +47,8 @@ mod tests {
     use locklab_report::{CheckResult::*, LockOutcome};
 
     use super::*;
-    use crate::compare::{axis::Axis, bottleneck::Bottleneck, ranking::tests as example};
+    use crate::compare::{axis::Axis, ranking::tests as example};
+    use locklab_shop::bottleneck::Cause;
 
     #[test]
     fn every_rate_must_be_measured_and_met() {
@@ -52,7 +56,7 @@ mod tests {
             p99_target_ms: Some(300.0),
             ..example::point(Some(rate), &[rate], &[p99_ms])
         };
-        let limited = |point| Point { bottleneck: Some(Bottleneck::Generator), ..point };
+        let limited = |point| Point { bottleneck: Some(example::found(Cause::Cpu)), ..point };
         let lossy = |point| Point { failure: Some(LockOutcome::LostUpdates), ..point };
         let loads = vec![at(100.0, 1.0).load, at(200.0, 1.0).load];
         let sweep = Sweep { axis: Axis::Rate, loads, holds: None };

@@ -108,10 +108,7 @@ impl Series {
 
     /// A limit of the setup without which it might rank higher.
     pub fn possible_limit(&self) -> Option<String> {
-        [self.breaking_point(), self.highest()]
-            .into_iter()
-            .flatten()
-            .find_map(Point::possible_limit)
+        [self.breaking_point(), self.highest()].into_iter().flatten().find_map(Point::own_limit)
     }
 
     /// Whether its looping clients bought as much as those of `other`, in some of their runs.
@@ -222,8 +219,13 @@ fn is_tied(first: &Series, rival: &Series) -> bool {
 #[cfg(test)]
 pub(super) mod tests {
     use super::*;
-    use crate::compare::bottleneck::Bottleneck;
+    use crate::compare::time_parts::TimeParts;
     use locklab_report::summary::Summary;
+    use locklab_shop::bottleneck::{Bottleneck, Cause};
+
+    pub fn found(cause: Cause) -> Bottleneck {
+        Bottleneck { cause, evidence: String::new(), advice: format!("Fix {}.", cause.id()) }
+    }
 
     /// A point whose runs had these throughputs and p99s.
     pub fn point(rate: Option<f64>, sold: &[f64], p99s_ms: &[f64]) -> Point {
@@ -239,12 +241,12 @@ pub(super) mod tests {
             max_ms: run_p99s_ms.max,
             p99_target_ms: None,
             run_p99s_ms,
+            time: TimeParts::default(),
             attempts: 1.0,
             failure: None,
             has_backlog: false,
             utilisation: 0.5,
-            bottleneck: Some(Bottleneck::Lock),
-            full_pool: None,
+            bottleneck: Some(found(Cause::Lock)),
             is_users_pool: false,
         }
     }

@@ -70,6 +70,8 @@ fn overview(part: &mut Part, best: &[(CellSamples<'_>, &Series)]) {
             format_number(sample::median(&waits)),
             percent(of.failed()),
             format!("{bar} {}", warning.unwrap_or_default()).trim_end().to_owned(),
+            format_number(of.max_ms()),
+            format_number(sample::median(&of.values(|it| it.tries_per_sale))),
         ]
     };
     let columns = [
@@ -79,8 +81,10 @@ fn overview(part: &mut Part, best: &[(CellSamples<'_>, &Series)]) {
         ("p99-ms", "p99 ms"),
         ("turned-away", "failed"),
         ("bar", ""),
+        ("max-ms", "max ms"),
+        ("attempts", "attempts per sale"),
     ];
-    let title = "Throughput with the best retry policy, and p99 latency of the sales, excluding \
+    let title = "Throughput with the best retry policy, and latency of the sales, excluding \
         work (--html FILE has the details)";
     part.tables
         .push(Table::new("best", title, &columns, best.iter().map(row).collect()).with_keys(2));
@@ -253,6 +257,11 @@ impl CellSamples<'_> {
         sum(|it| it.traffic.turned_away as f64) / sum(|it| it.purchases as f64)
     }
 
+    /// The longest latency of a sale, excluding work.
+    fn max_ms(&self) -> f64 {
+        sample::quantile(&self.values(max_wait_ms), 1.0)
+    }
+
     /// A value of each run, if it is known.
     fn values(&self, of: fn(&Sample) -> f64) -> Vec<f64> {
         self.samples.iter().map(|it| of(it)).filter(|it| it.is_finite()).collect()
@@ -285,12 +294,17 @@ impl CellSamples<'_> {
                     [0.0, 1.0].map(|part| format_number(sample::quantile(&values, part)));
                 format!("{} ({min} to {max})", format_number(middle))
             }
+            Aggregate::Max => format_number(sample::quantile(&values, 1.0)),
             Aggregate::Median | Aggregate::Spread => format_number(middle),
             Aggregate::MeanCpuTime => {
                 self.cpu_per_sale(*of).map_or_else(|| UNKNOWN.to_owned(), rough)
             }
         }
     }
+}
+
+fn max_wait_ms(run: &Sample) -> f64 {
+    sample::quantile(&run.waits_ms, 1.0)
 }
 
 /// A number that is short enough for its column.
@@ -316,6 +330,7 @@ enum Aggregate {
     Median,
     /// The median, with the minimum and maximum.
     Spread,
+    Max,
     Total,
     /// The total, as a share of all purchases.
     ShareOfPurchases,
@@ -330,7 +345,7 @@ const TABLES: [(&str, &str, &[Column]); 4] = [
     (
         "latency",
         "Throughput, and latency excluding work (min to max over runs). A sale that ends after the \
-         run counts by the share of its work within the run. p50 and p99 omit the purchases \
+         run counts by the share of its work within the run. Latencies omit the purchases \
          that failed. With fewer than 100 sales in a \
          run, p99 is the maximum. In all tables, – means not measured",
         &[
@@ -340,6 +355,7 @@ const TABLES: [(&str, &str, &[Column]); 4] = [
             (("turned-away", "failed"), Aggregate::ShareOfPurchases, |it| {
                 it.traffic.turned_away as f64
             }),
+            (("max-ms", "max ms"), Aggregate::Max, max_wait_ms),
         ],
     ),
     (
@@ -383,9 +399,9 @@ mod tests {
     use super::*;
     use crate::compare::{
         axis::Axis,
-        bottleneck::Bottleneck,
-        ranking::tests::{point, series},
+        ranking::tests::{found, point, series},
     };
+    use locklab_shop::bottleneck::Cause;
 
     fn looping((name, sold): (&'static str, &[f64])) -> Series {
         series(name, vec![point(None, sold, &[1.0])])
@@ -403,15 +419,10 @@ mod tests {
     fn rival_at_a_limit_of_the_setup_has_not_lost() {
         let mut all = [looping(("safe", &[600.0, 610.0])), looping(("fenced", &[190.0, 200.0]))];
         all[0].points[0].turned_away = 0.4;
-        for limit in [Bottleneck::Pool("--pool"), Bottleneck::PoolOrRow("--pool")] {
-            all[1].points[0].bottleneck = Some(limit);
-            let expected = format!(
-                "No clear winner: `safe` sold 605 units/s (600 to 610), but 40% of its purchases \
-                 failed. `fenced` was limited by {}. Raise --pool.",
-                limit.name()
-            );
-            assert_eq!(answer(&all), Some(expected));
-        }
+        all[1].points[0].bottleneck = Some(found(Cause::Pool));
+        let expected = "No clear winner: `safe` sold 605 units/s (600 to 610), but 40% of its \
+            purchases failed. `fenced` was limited by a connection pool. Fix pool.";
+        assert_eq!(answer(&all).unwrap(), expected);
     }
 
     #[test]

@@ -1,21 +1,15 @@
 //! The figures of one strategy and retry policy at one value of a sweep, over all its runs.
 
-use super::{
-    benchmark_run::Sample,
-    bottleneck::{Bottleneck, Evidence, WAKEUPS},
-    load::Load,
-    report::percent,
-    traffic,
-};
-use locklab_cli::{CompareArgs, waits_on_connection};
-use locklab_locks::{step::Step, wait::RetryPolicy};
+use super::{benchmark_run::Sample, load::Load, report::percent, time_parts::TimeParts, traffic};
+use locklab_cli::CompareArgs;
 use locklab_report::{
     LockOutcome,
     summary::{Summary, short},
 };
 use locklab_shop::{
+    bottleneck::{self, Bottleneck, Cause, Interface, Totals},
     measure::{clock::millis, sample},
-    strategy::{StrategyId, server::Store},
+    strategy::{Exclusion, server::Backend},
 };
 
 /// The largest share of clients that a strategy may turn away, and still cope.
@@ -23,7 +17,7 @@ const TURNED_AWAY_MAX: f64 = 0.01;
 /// From this utilisation on, a queue needs longer than a run to reach its steady state.
 const UNSETTLED_UTILISATION: f64 = 0.85;
 
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone)]
 pub struct Point {
     pub load: Load,
     pub purchases: usize,
@@ -41,6 +35,7 @@ pub struct Point {
     pub p99_target_ms: Option<f64>,
     /// Each run's own p99.
     pub run_p99s_ms: Summary,
+    pub time: TimeParts,
     /// Attempts per sale.
     pub attempts: f64,
     /// The worst result of an audit that failed.
@@ -51,9 +46,7 @@ pub struct Point {
     /// need not take turns.
     pub utilisation: f64,
     pub bottleneck: Option<Bottleneck>,
-    /// The flag of a pool that held purchases up.
-    pub full_pool: Option<&'static str>,
-    /// Whether that pool is part of the user's system, and so no limit of the setup.
+    /// Whether the strategy's pool is part of the user's system, and so no limit of the setup.
     pub is_users_pool: bool,
 }
 
@@ -73,55 +66,21 @@ impl Point {
         let sent = 1.0 - share(&|it| it.traffic.generator_lag.map_or(0.0, |it| it.unsent as f64));
         let contention = share(&|it| it.traffic.contended.map_or(f64::NAN, |it| it as f64)) / sent;
 
-        let work_ms = millis(load.work);
-        let lag_mean_ms = median(&|it| it.traffic.generator_lag.map_or(0.0, |it| it.mean_ms));
-        let fast_overhead_ms = median(&|it| sample::quantile(&it.traffic.hold_overheads_ms, 0.1));
-        let fast_hold_s = match cell.lock.definition().has_waiters() {
-            true => (work_ms + (fast_overhead_ms - WAKEUPS * lag_mean_ms).max(0.0)) / 1e3,
-            false => f64::NAN,
-        };
-        let held_share = |rate: f64| rate * fast_hold_s / f64::from(load.products);
         let definition = cell.lock.definition();
-        let is_optimistic = definition.uses_retry_policy() && !cell.lock.definition().has_waiters();
-        let mean_overhead_ms = match cell.lock == StrategyId::Queue {
+        let is_optimistic = definition.exclusion == Exclusion::Version;
+        let mean_overhead_ms = match definition.exclusion {
             // Its holds overlap, because each lasts until the client has its result.
-            true => 0.0,
-            false => median(&|it| sample::mean(&it.traffic.hold_overheads_ms)),
+            Exclusion::Queue => 0.0,
+            _ => median(&|it| sample::mean(&it.traffic.hold_overheads_ms)),
         };
-        let mean_hold_s = (work_ms + mean_overhead_ms.max(0.0)) / 1e3;
+        let mean_hold_s = (millis(load.work) + mean_overhead_ms.max(0.0)) / 1e3;
         // Of optimistic attempts that overlap, only one can sell.
-        let takes_turns = cell.lock.definition().has_waiters()
-            || is_optimistic && !cell.lock.definition().is_custom;
+        let takes_turns = definition.has_waiters() || is_optimistic && !definition.is_custom;
         let rate = load.rate.filter(|_| takes_turns).unwrap_or(f64::NAN);
-        let is_woken = matches!(cell.policy, RetryPolicy::Notify | RetryPolicy::Fifo);
-        let pools = runs[0].traffic.usage.pool_waiters.keys();
-        let pools = pools.map(|&flag| (flag, median(&|it| it.traffic.usage.pool_waiters[flag])));
-        let lags = || runs.iter().filter_map(|it| it.traffic.generator_lag);
-        let evidence = Evidence {
-            contention,
-            optimistic_attempts: if is_optimistic { median(&|it| it.tries_per_sale) } else { 1.0 },
-            lock_utilisation: held_share(throughput.median),
-            // Clients in a loop want all that a lock can give.
-            lock_demand: held_share(load.rate.unwrap_or(f64::INFINITY)),
-            lock_idle_share: median(&|it| it.traffic.lock_idle_share),
-            is_polling: definition.has_lock()
-                && !is_woken
-                && runs.iter().any(|it| it.traffic.retries > 0),
-            has_retry_limit: load.max_retries.is_some(),
-            is_closed: load.rate.is_none(),
-            cpu_share: median(&|it| it.traffic.usage.cpu_share),
-            pool: pools.max_by(|one, other| one.1.total_cmp(&other.1)).unwrap_or_default(),
-            waits_on_connection: waits_on_connection(cell.lock),
-            is_atomic_sql: definition.steps.contains(&Step::Take)
-                && definition.store != Store::Redis,
-            lag_mean_ms,
-            work_ms,
-            lag_p99_ms: lags().map(|it| it.p99_ms).fold(0.0, f64::max),
-            latency_p99_ms: run_p99s_ms.max,
-            reached_max_in_flight: lags().any(|it| it.reached_max_in_flight),
-            has_errors: runs.iter().any(|it| it.undecided > 0),
-        };
-        Some(Self {
+        let pool = [definition.backend, definition.store.into()]
+            .into_iter()
+            .find(|it| *it != Backend::Redis);
+        let point = Self {
             load,
             purchases: latencies.len(),
             throughput,
@@ -132,14 +91,37 @@ impl Point {
             max_ms: sample::quantile(&latencies, 1.0),
             p99_target_ms: args.p99.map(millis),
             run_p99s_ms,
+            time: runs.iter().map(|it| it.traffic.time).fold(TimeParts::default(), TimeParts::and),
             attempts: median(&|it| it.tries_per_sale),
             failure: runs.iter().filter_map(|it| it.outcome).max().filter(|it| !it.is_right()),
             has_backlog: traffic::is_growing(median(&|it| it.traffic.backlog_growth), &load),
             utilisation: rate * mean_hold_s / f64::from(load.products),
-            bottleneck: evidence.bottleneck(),
-            full_pool: evidence.full_pool(),
-            is_users_pool: load.rate.is_some() && args.sized_pools.contains(&evidence.pool.0),
-        })
+            bottleneck: None,
+            is_users_pool: load.rate.is_some()
+                && args.sized_pools.contains(&pool.unwrap_or(Backend::Redis)),
+        };
+        Some(Self { bottleneck: point.find_bottleneck(runs), ..point })
+    }
+
+    /// A strategy that copes has no bottleneck, but a limit of the setup may still cost it the lead.
+    fn find_bottleneck(&self, runs: &[&Sample]) -> Option<Bottleneck> {
+        let Load { rate, products, processes, .. } = self.load;
+        let mut totals = Totals::default();
+        runs.iter().for_each(|it| totals.add(&it.traffic.totals, 1.0));
+        let lags = runs.iter().filter_map(|it| it.traffic.generator_lag);
+        let cpu_shares = Vec::from_iter(runs.iter().filter_map(|it| it.traffic.cpu_share));
+        let copes = rate.map(|_| self.copes());
+        let load = bottleneck::Load {
+            met_target: copes.filter(|copes| !copes),
+            rate,
+            products: Some(products.into()),
+            clients_max: rate.map(|_| runs[0].traffic.clients_max.into()),
+            dropped: lags.map(|it| it.held_back as f64).sum(),
+            cpu_share: Summary::of(&cpu_shares).map(|it| it.median),
+            processes: Some(processes.into()),
+        };
+        bottleneck::find(runs[0].cell.lock, &totals, &load, Interface::Compare)
+            .filter(|it| copes != Some(true) || it.cause.is_setup_limit())
     }
 
     pub fn turns_clients_away(&self) -> bool {
@@ -177,8 +159,8 @@ impl Point {
         format!("{bound}{} ms", short(self.p99_ms))
     }
 
-    pub fn is_limited_by_machine(&self) -> bool {
-        matches!(self.bottleneck, Some(Bottleneck::Cpu | Bottleneck::Generator))
+    pub fn cause(&self) -> Option<Cause> {
+        self.bottleneck.as_ref().map(|it| it.cause)
     }
 
     pub fn is_p99_a_lower_bound(&self) -> bool {
@@ -192,19 +174,12 @@ impl Point {
         self.failure.is_some() || self.is_overloaded() && work_share > 1.0
     }
 
-    /// The limit of the setup that these runs may have met, and what helps.
-    pub fn possible_limit(&self) -> Option<String> {
-        let is_pool =
-            |it: &Bottleneck| matches!(it, Bottleneck::Pool(_) | Bottleneck::PoolOrRow(_));
-        let bottleneck = self.bottleneck.filter(|_| !self.fails_on_any_setup());
-        let bottleneck = bottleneck.filter(|it| !(self.is_users_pool && is_pool(it)))?;
-        let fix =
-            bottleneck.fix(if self.load.rate.is_some() { "--rate" } else { "--concurrency" })?;
-        Some(format!("limited by {}. {fix}", bottleneck.name()))
-    }
-
-    /// The same if that is certain. The figures then say nothing about the strategy.
+    /// The limit of the setup that these runs met, and what helps. Their figures then say nothing
+    /// about the strategy.
     pub fn own_limit(&self) -> Option<String> {
-        self.possible_limit().filter(|_| !matches!(self.bottleneck, Some(Bottleneck::PoolOrRow(_))))
+        let Bottleneck { cause, advice, .. } = self.bottleneck.as_ref()?;
+        let is_users = self.is_users_pool && *cause == Cause::Pool;
+        (cause.is_setup_limit() && !is_users && !self.fails_on_any_setup())
+            .then(|| format!("limited by {}. {}", cause.name(), advice.trim_end_matches('.')))
     }
 }

@@ -3,7 +3,6 @@
 use super::{
     axis::Axis,
     benchmark_run::Sample,
-    bottleneck::Bottleneck,
     capacity, holds_report,
     load::{Cell, Load},
     ranking::{Ranking, Series},
@@ -11,6 +10,7 @@ use super::{
     review,
     sweep::Sweep,
     sweep_point::Point,
+    time_report,
 };
 use locklab_cli::{CompareArgs, each_once};
 use locklab_lab_report::chart;
@@ -19,7 +19,7 @@ use locklab_report::{
     picture::{Curves, Group},
     summary::Summary,
 };
-use locklab_shop::strategy::StrategyId;
+use locklab_shop::{bottleneck::Cause, strategy::StrategyId};
 
 /// With fewer purchases, the p99 is the maximum.
 const PURCHASES_MIN: usize = 100;
@@ -49,6 +49,7 @@ pub fn of(
     part.pictures.push(chart("p99 latency, including work", "ms", *axis, all, p99));
     let throughput = |it: &Point| (it.throughput.median, it.throughput);
     part.pictures.push(chart("Throughput", "sold/s", *axis, all, throughput));
+    time_report::add(&mut part, *axis, true, all, &ranking);
     let heaviest = &loads[loads.len() - 1];
     if heaviest.rate.is_none() {
         let result = format!("This is the result with {}.", axis.words(heaviest));
@@ -77,13 +78,7 @@ fn note(series: &Series, point: &Point) -> String {
     if series.setting.is_some() && series.warning.is_some() {
         return "it can oversell with these settings, so its speed is no merit".to_owned();
     }
-    if let Some(limit) = point.own_limit() {
-        return format!("{limit} (docs/capacity.md#limits)");
-    }
-    let pool = point
-        .full_pool
-        .map(|flag| format!("the connection pool was full, so a larger {flag} may help"));
-    Vec::from_iter(pool.into_iter().chain(lower_bound_note(point))).join("; ")
+    point.own_limit().or_else(|| lower_bound_note(point)).unwrap_or_default()
 }
 
 /// Why the p99 is only a lower bound.
@@ -91,7 +86,7 @@ fn lower_bound_note(point: &Point) -> Option<String> {
     let utilisation = percent(point.utilisation);
     if point.is_overloaded() {
         // A wait for a connection can lengthen the holds, so they show no limit of the lock.
-        let is_pool = matches!(point.bottleneck, Some(Bottleneck::Pool(_)));
+        let is_pool = point.cause() == Some(Cause::Pool);
         return (!is_pool).then(|| {
             format!("the load is {utilisation} of the physical limit, so p99 is a lower bound")
         });
@@ -136,7 +131,9 @@ fn table(axis: Axis, all: &[Series]) -> Table {
         false => "",
     };
     let noted = match points().any(|(_, it)| it.own_limit().is_some()) {
-        true => ". A row that met a limit of this setup says nothing about the strategy",
+        true => {
+            ". A row that met a limit of this setup says nothing about the strategy (docs/capacity.md#limits)"
+        }
         false => "",
     };
     let title = format!(

@@ -6,12 +6,11 @@ use serde::Serialize;
 
 use super::{
     arrivals::{Arrival, GeneratorLag},
-    bottleneck::Usage,
     load::Load,
+    time_parts::TimeParts,
 };
 use crate::harness::race::worker_process::Purchases;
-use locklab_lab_report::RunEntry;
-use locklab_shop::{measure::clock::millis, strategy::StrategyId};
+use locklab_shop::{bottleneck::Totals, measure::clock::millis, strategy::StrategyId};
 
 #[derive(Debug, Default, Serialize)]
 pub struct Traffic {
@@ -25,8 +24,10 @@ pub struct Traffic {
     /// How much longer than its work each hold took.
     #[serde(skip)]
     pub hold_overheads_ms: Vec<f64>,
-    /// For what share of the time in which purchases wanted a lock it was free. NaN if none did.
-    pub lock_idle_share: f64,
+    #[serde(skip)]
+    pub time: TimeParts,
+    /// What the bottleneck is named from.
+    pub totals: Totals,
     /// The number of purchases that bought nothing.
     pub turned_away: usize,
     /// The retries of all purchases together.
@@ -36,20 +37,18 @@ pub struct Traffic {
     pub contended: Option<usize>,
     /// How many more purchases were waiting in the last third of the run than in the first.
     pub backlog_growth: f64,
-    pub usage: Usage,
+    /// The share of all cores that Locklab and its embedded servers used.
+    pub cpu_share: Option<f64>,
+    /// How many arrivals could be pending at once.
+    #[serde(skip)]
+    pub clients_max: u32,
     /// `None` if clients purchase in a loop.
     pub generator_lag: Option<GeneratorLag>,
 }
 
 impl Traffic {
-    pub fn new(
-        lock: StrategyId,
-        load: &Load,
-        (arrivals, purchases): (&[Arrival], &Purchases),
-        usage: Usage,
-        generator_lag: Option<GeneratorLag>,
-    ) -> Self {
-        let Purchases { entries, contended, spans_ns } = purchases;
+    pub fn new(lock: StrategyId, load: &Load, arrivals: &[Arrival], purchases: &Purchases) -> Self {
+        let Purchases { entries, contended, times, totals } = purchases;
         let drawn = arrivals.iter().filter(|_| load.tail.is_some());
         let works_ms: Vec<f64> = drawn.map(|it| millis(it.work)).collect();
         let works = works_ms.iter().copied().chain(iter::repeat(millis(load.work)));
@@ -67,42 +66,14 @@ impl Traffic {
             latencies_ms,
             works_ms,
             hold_overheads_ms,
-            lock_idle_share: if lock.definition().has_waiters() {
-                idle_share(entries, spans_ns)
-            } else {
-                f64::NAN
-            },
+            time: TimeParts::of(times),
+            totals: totals.clone(),
             turned_away: entries.iter().filter(|it| !it.success).count(),
             retries: entries.iter().map(|it| u64::from(it.retries)).sum(),
             contended: lock.definition().has_waiters().then_some(*contended),
-            usage,
-            generator_lag,
+            ..Self::default()
         }
     }
-}
-
-fn idle_share(entries: &[RunEntry], spans_ns: &[(usize, u64, u64)]) -> f64 {
-    let held_ms = |entry: &RunEntry| entry.hold_ms.max(entry.work_ms);
-    // The round trips that even the fastest purchase makes are no wait.
-    let leads_ms = entries.iter().filter(|it| it.success).map(|it| it.duration_ms - held_ms(it));
-    let lead_ns = (leads_ms.reduce(f64::min).unwrap_or_default() * 1e6) as u64;
-    let spans = spans_ns.iter().map(|&(product, began, ended)| (product, began + lead_ns, ended));
-    let wanted_ms = covered_ns(spans.collect()) as f64 / 1e6;
-    (1.0 - entries.iter().map(held_ms).sum::<f64>() / wanted_ms).clamp(0.0, 1.0)
-}
-
-/// The time that at least one span of a product covers, added up over the products.
-fn covered_ns(mut spans: Vec<(usize, u64, u64)>) -> u64 {
-    spans.sort_unstable();
-    let mut covered = 0;
-    for own in spans.chunk_by(|one, other| one.0 == other.0) {
-        let mut reached = 0;
-        for &(_, began, ended) in own {
-            covered += ended.saturating_sub(began.max(reached));
-            reached = reached.max(ended);
-        }
-    }
-    covered
 }
 
 /// Whether a backlog grew by more than chance allows. In a single queue, it does from a utilisation
@@ -134,13 +105,6 @@ fn backlog_growth(arrivals_ms: &[f64], latencies_ms: &[f64], duration_ms: f64) -
 mod tests {
     use super::*;
     use crate::compare::{arrivals::schedule, holds::tests::slow_tail, sweep::default_duration};
-
-    #[test]
-    fn spans_overlap_only_within_a_product() {
-        let spans =
-            vec![(0, 50, 60), (1, 0, 30), (0, 0, 30), (0, 10, 20), (0, 25, 40), (1, 99, 90)];
-        assert_eq!(covered_ns(spans), 40 + 10 + 30);
-    }
 
     /// One run of an ideal FIFO queue for each seed.
     #[test]

@@ -16,7 +16,7 @@ use tokio::{
 
 use super::{
     buyer_plan::Plan,
-    worker_process::{PoolWaits, Purchases, WorkerCommand, WorkerEvent},
+    worker_process::{Purchases, WorkerCommand, WorkerEvent},
 };
 use crate::{AGAIN, Harness, ScenarioError, harness::settings};
 use locklab_shop::measure::{clock, proc};
@@ -185,7 +185,7 @@ impl WorkerPool {
         let on_event = |_, event| match event {
             WorkerEvent::Standing => Some(Ok(())),
             WorkerEvent::Ended(purchases) => Some(Err(purchases.entries)),
-            WorkerEvent::Ready | WorkerEvent::PoolWaits(_) | WorkerEvent::Career { .. } => None,
+            WorkerEvent::Ready | WorkerEvent::Career { .. } => None,
         };
         self.until("the holder is paused", on_event).await?.map_err(|entries| {
             let outcome: &str = entries.last().map_or("nothing", |entry| entry.outcome.into());
@@ -208,26 +208,12 @@ impl WorkerPool {
         let mut pending = std::mem::take(&mut self.pending);
         let have_ended = |_, event| {
             if let WorkerEvent::Ended(purchases) = event {
-                all.add(purchases);
+                all.add(*purchases);
                 pending -= 1;
             }
             (pending == 0).then_some(())
         };
         self.until("all purchases finish", have_ended).await?;
-        Ok(all)
-    }
-
-    /// The pool waits of all workers. No race may be running.
-    pub async fn pool_waits(&mut self) -> Result<PoolWaits, ScenarioError> {
-        let mut all = PoolWaits::new();
-        for index in 0..self.workers.len() {
-            self.send(index, &WorkerCommand::ReadPoolWaits).await?;
-            let waits = |_, event| match event {
-                WorkerEvent::PoolWaits(waits) => Some(waits),
-                _ => None,
-            };
-            all.extend(self.until("a worker reports its pool waits", waits).await?);
-        }
         Ok(all)
     }
 

@@ -17,7 +17,6 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 
 use crate::{ScenarioError, harness::race::buyer_plan::Plan};
-use locklab_api::scrape::Scrape;
 use locklab_cli::Config;
 use locklab_lab::Lab;
 use locklab_lab_report::RunEntry;
@@ -27,10 +26,12 @@ use locklab_locks::{
     token::OwnerToken,
 };
 use locklab_shop::{
+    bottleneck::Totals,
     measure::clock,
-    order::Order,
+    order::{Order, receipt::Receipt},
     outcome::Outcome,
     shop::{Shop, leader::LeaderEvent},
+    time::TimeSpent,
 };
 
 /// The backoff after a failed purchase. An in-process lock or a server that is down may fail
@@ -48,8 +49,6 @@ pub enum WorkerCommand {
     },
     /// Ends the pauses that faults have injected.
     EndPauses,
-    /// Asks for [`WorkerEvent::PoolWaits`].
-    ReadPoolWaits,
 }
 
 /// A message from a worker process.
@@ -61,8 +60,7 @@ pub enum WorkerEvent {
     /// A buyer is paused by an injected fault.
     Standing,
     /// A buyer has ended, with these purchases.
-    Ended(Purchases),
-    PoolWaits(PoolWaits),
+    Ended(Box<Purchases>),
     /// A leadership event of a candidate or leader.
     Career {
         /// The time, in nanoseconds by the machine's clock.
@@ -77,30 +75,25 @@ pub struct Purchases {
     pub entries: Vec<RunEntry>,
     /// How many of them found the lock held, or waited behind another purchase.
     pub contended: usize,
-    /// The index of each purchase's product, and when the purchase began and ended. In any order.
-    pub spans_ns: Vec<(usize, u64, u64)>,
+    /// Where the time of each went. In any order.
+    pub times: Vec<TimeSpent>,
+    pub totals: Totals,
 }
 
 impl Purchases {
-    pub fn push(&mut self, entry: RunEntry, product: usize, is_contended: bool) {
-        self.spans_ns.push((product, entry.began_ns, entry.ended_ns));
+    pub fn push(&mut self, entry: RunEntry, receipt: &Receipt) {
         self.entries.push(entry);
-        self.contended += usize::from(is_contended);
+        self.contended += usize::from(receipt.contended == Some(true));
+        self.times.push(receipt.time);
+        self.totals.record(receipt);
     }
 
     pub fn add(&mut self, other: Self) {
         self.entries.extend(other.entries);
         self.contended += other.contended;
-        self.spans_ns.extend(other.spans_ns);
+        self.times.extend(other.times);
+        self.totals.add(&other.totals, 1.0);
     }
-}
-
-/// The name of each connection pool, and how long requests have waited for it so far, in seconds.
-pub type PoolWaits = Vec<(String, f64)>;
-
-pub fn pool_waits(lab: &Lab) -> PoolWaits {
-    let pools = Scrape::of(&lab.exporter().render_overview()).pool_waits;
-    pools.into_iter().map(|(name, waits)| (name, waits.sum())).collect()
 }
 
 /// Runs plans until standard input closes.
@@ -136,7 +129,6 @@ pub async fn run(config: &Config) -> Result<(), ScenarioError> {
                 send_event(&WorkerEvent::Ready);
             }
             WorkerCommand::EndPauses => lab.faults().end_pauses(),
-            WorkerCommand::ReadPoolWaits => send_event(&WorkerEvent::PoolWaits(pool_waits(&lab))),
             WorkerCommand::Start { at_ns } => {
                 let start =
                     Instant::now() + Duration::from_nanos(at_ns.saturating_sub(clock::now_ns()));
@@ -149,7 +141,8 @@ pub async fn run(config: &Config) -> Result<(), ScenarioError> {
                         continue;
                     }
                     buyers.spawn(async move {
-                        send_event(&WorkerEvent::Ended(buy(&shop, &metrics, plan, start).await));
+                        let purchases = buy(&shop, &metrics, plan, start).await;
+                        send_event(&WorkerEvent::Ended(Box::new(purchases)));
                     });
                 }
             }
@@ -200,7 +193,7 @@ pub async fn buy(
         let began_ns = clock::now_ns();
         let receipt = shop.purchase(&order).await;
         let entry = RunEntry::new(buyer, &order, &receipt, began_ns, clock::now_ns());
-        purchases.push(entry, index, receipt.contended == Some(true));
+        purchases.push(entry, &receipt);
         if Instant::now() >= deadline || receipt.outcome == Outcome::SoldOut {
             return purchases;
         }
