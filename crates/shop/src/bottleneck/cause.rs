@@ -85,6 +85,10 @@ impl Run<'_> {
     /// Causes that no CPU would remove come first. A lack of CPU lengthens every other wait, so it
     /// comes before those.
     pub(super) fn cause(self) -> Option<Cause> {
+        // Replies then queue inside Locklab, so holds and round trips say nothing.
+        if self.load.cpu_demand.is_some_and(|demand| demand >= CPU_SHARE) {
+            return Some(Cause::Cpu);
+        }
         let Totals { time, .. } = self.totals;
         let wait = match self.obstacle() {
             Some(Obstacle::Backend) => return Some(Cause::BackendErrors),
@@ -99,9 +103,9 @@ impl Run<'_> {
             Some(Part::Retry) if self.checks_versions() => Cause::Conflicts,
             _ if is_for_lock && self.has_dead_holder() => Cause::DeadHolder,
             _ if is_for_lock && self.is_lock_overloaded() => Cause::Lock,
-            _ if self.lacks_clients() => Cause::Generator,
-            None => return None,
+            None => return self.lacks_clients().then_some(Cause::Generator),
             Some(Part::Locklab) => Cause::Cpu,
+            _ if self.lacks_clients() && !self.lacks_cpu() => Cause::Generator,
             Some(Part::Retry) if self.sleeps_while_free() => Cause::RetryDelay,
             _ if self.lacks_cpu() => Cause::Cpu,
             Some(Part::Backend) if self.row_wait_share() >= 0.5 => self.row(),

@@ -136,7 +136,10 @@ impl Run<'_> {
             let lag_share = percent(ratio(self.service_lag(), self.service_time()));
             evidence += &format!(" Its event loop lag was about {lag_share} of each hold.");
         }
-        if let Some(share) = self.load.cpu_share {
+        if let Some(demand) = self.load.cpu_demand {
+            evidence +=
+                &format!(" One attempt per arrival needs {} of the cores.", percent(demand));
+        } else if let Some(share) = self.load.cpu_share {
             evidence += &format!(" The cores were {} busy.", percent(share));
         }
         evidence

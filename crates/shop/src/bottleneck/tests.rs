@@ -131,6 +131,8 @@ fn lag_names_the_cpu_first_unless_no_cpu_would_help() {
     queue(50.0).lag(1.0).is(Lock);
     queue(2.0).lag(1.0).at_rate(2e3).is(Lock);
     queue(50.0).with(|_, load| load.cpu_share = Some(0.9)).is(Cpu);
+    queue(2.0).at_rate(2e3).with(|_, load| load.cpu_demand = Some(0.5)).is(Lock);
+    queue(2.0).at_rate(2e3).with(|_, load| load.cpu_demand = Some(0.9)).is(Cpu);
     case("atomic", &[(Part::Locklab, 30.0)]).is(Cpu);
     case("safe", &[(Part::Backend, 100.0)]).lag(0.2).is(Backend);
     case("safe", &[(Part::Backend, 100.0)]).lag(18.0).is(Cpu);
