@@ -40,6 +40,9 @@ use locklab_shop::{
 /// How many products are put on sale or audited at once.
 const PRODUCTS_AT_ONCE: usize = 4;
 
+/// With fewer attempts per second, most CPU time is that of idle timers.
+const ATTEMPT_RATE_MIN: f64 = 500.0;
+
 /// The longest retry delay of a warm-up.
 const WARM_UP_DELAY_MAX: Duration = Duration::from_millis(5);
 
@@ -175,8 +178,13 @@ impl Cell {
         let audits = products.iter().map(|it| FinalState::of(&harness.lab, it, self.lock));
         let states: Vec<FinalState> =
             stream::iter(audits).buffered(PRODUCTS_AT_ONCE).try_collect().await?;
+        let cpu_share = cpu_share(cpu_times, elapsed);
+        let attempts = purchases.totals.purchases + purchases.totals.retries;
+        let attempt_rate = attempts / elapsed.as_secs_f64();
+        let cpu_demand = cpu_share.zip(load.rate).map(|(share, rate)| share * rate / attempt_rate);
         let traffic = Traffic {
-            cpu_share: cpu_share(cpu_times, elapsed),
+            cpu_share,
+            cpu_demand: cpu_demand.filter(|_| attempt_rate >= ATTEMPT_RATE_MIN),
             clients_max: harness.config.max_in_flight,
             generator_lag: generator,
             ..Traffic::new(self.lock, load, &arrivals, &purchases)

@@ -13,7 +13,10 @@ use crate::{
     harness::{progress, settings::Settings},
 };
 use locklab_cli::CompareArgs;
-use locklab_shop::{bottleneck::Cause, strategy::StrategyId};
+use locklab_shop::{
+    bottleneck::{Bottleneck, Cause},
+    strategy::StrategyId,
+};
 
 /// A run is hopeless if this machine fell behind by this share of its arrivals, and by this many.
 /// Less may be a stall, which the next run does not have.
@@ -65,11 +68,14 @@ pub async fn run(
                 None => return all,
                 Some(Ok(sample)) => {
                     if let Some(limit) = machine_limit(&sample, args).filter(|_| run == 1) {
-                        let mut warning =
-                            format!("cannot generate the load for {name}. The run was {limit}");
+                        let mut warning = format!(
+                            "cannot generate the load for {name}: limited by {}. {}",
+                            limit.cause.name(),
+                            limit.advice
+                        );
                         if is_hopeless(&sample) {
                             hopeless.push((cell, load));
-                            warning += ". Locklab skips its other runs from this rate up";
+                            warning += " Its other runs from this rate up are skipped.";
                         }
                         bar.suspend(|| progress::announce(&warning));
                     }
@@ -100,10 +106,10 @@ fn name(cell: Cell, load: &Load, sweep: Option<&Sweep>) -> String {
 }
 
 /// The limit of this machine that kept a run from coping with its rate.
-fn machine_limit(sample: &Sample, args: &CompareArgs) -> Option<String> {
+fn machine_limit(sample: &Sample, args: &CompareArgs) -> Option<Bottleneck> {
     sample.load.rate?;
     let point = Point::of(&[sample], args).filter(|it| !it.copes())?;
-    point.own_limit().filter(|_| matches!(point.cause(), Some(Cause::Cpu | Cause::Generator)))
+    point.bottleneck.filter(|it| matches!(it.cause, Cause::Cpu | Cause::Generator))
 }
 
 fn is_hopeless(Sample { load, sold_per_s, .. }: &Sample) -> bool {

@@ -109,7 +109,9 @@ impl Point {
         let mut totals = Totals::default();
         runs.iter().for_each(|it| totals.add(&it.traffic.totals, 1.0));
         let lags = runs.iter().filter_map(|it| it.traffic.generator_lag);
-        let cpu_shares = Vec::from_iter(runs.iter().filter_map(|it| it.traffic.cpu_share));
+        let median = |of: fn(&Sample) -> Option<f64>| {
+            Summary::of(&Vec::from_iter(runs.iter().filter_map(|it| of(it)))).map(|it| it.median)
+        };
         let copes = rate.map(|_| self.copes());
         let load = bottleneck::Load {
             met_target: copes.filter(|copes| !copes),
@@ -117,7 +119,8 @@ impl Point {
             products: Some(products.into()),
             clients_max: rate.map(|_| runs[0].traffic.clients_max.into()),
             dropped: lags.map(|it| it.held_back as f64).sum(),
-            cpu_share: Summary::of(&cpu_shares).map(|it| it.median),
+            cpu_share: median(|it| it.traffic.cpu_share),
+            cpu_demand: median(|it| it.traffic.cpu_demand),
             processes: Some(processes.into()),
         };
         bottleneck::find(runs[0].cell.lock, &totals, &load, Interface::Compare)
