@@ -24,6 +24,7 @@ mod sweep_report;
 mod time_parts;
 mod time_report;
 mod traffic;
+mod wording;
 
 use serde_json::{Value, json};
 use tokio::time::Duration;

@@ -3,7 +3,7 @@
 
 use serde_json::Value;
 
-use super::compare_sweeps::column;
+use super::compare_support::column;
 use crate::support::binary::{command, list, output, read};
 #[cfg(feature = "slow-tests")]
 use crate::support::{

@@ -5,7 +5,7 @@ use std::{fs, process::Output};
 
 use serde_json::Value;
 
-use super::compare_sweeps::{answer, column, holds};
+use super::compare_support::{answer, column, holds};
 use crate::support::{
     binary::{command, list, output, read, text},
     redis_server::Redis,

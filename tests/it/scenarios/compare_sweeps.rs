@@ -1,11 +1,9 @@
 //! `locklab compare` with `--rate`, `--products` or a list. A sleep never ends early, so the work
 //! gives every latency a lower bound on any machine.
 
-use std::fs;
-
 use serde_json::{Value, json};
-use tempfile::NamedTempFile;
 
+use super::compare_support::{answer, column, holds};
 use crate::support::{
     binary::{command, command_of, example, expect_report, list, output, read, text, usage_error},
     sql_servers::Postgres,
@@ -15,24 +13,6 @@ const COMPARE: [&str; 4] = ["compare", "--seed=7", "--ttl=30s", "--runs=1"];
 
 async fn report(flags: &[&str]) -> Value {
     expect_report(command(&[&COMPARE[..], &["--json"], flags].concat())).await
-}
-
-/// The cells of one column, by the ids of its table and itself.
-pub fn column<'a>(report: &'a Value, table: &str, column: &str) -> Vec<&'a str> {
-    let tables = list(list(report, "parts").last().unwrap(), "tables");
-    let table = tables.iter().find(|it| it["id"] == table).unwrap();
-    let index = list(table, "column_ids").iter().position(|it| it == column).unwrap();
-    list(table, "rows").iter().map(|row| row[index].as_str().unwrap()).collect()
-}
-
-pub fn answer(report: &Value) -> &str {
-    report["answer"].as_str().unwrap()
-}
-
-pub fn holds(content: &str) -> NamedTempFile {
-    let file = NamedTempFile::new().unwrap();
-    fs::write(&file, content).unwrap();
-    file
 }
 
 fn numbers(value: &Value, key: &str) -> Vec<f64> {

@@ -7,6 +7,7 @@ mod choose_ttl;
 mod compare;
 mod compare_bottlenecks;
 mod compare_review;
+mod compare_support;
 mod compare_sweeps;
 mod failover;
 mod leader;

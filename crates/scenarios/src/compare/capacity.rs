@@ -3,8 +3,8 @@
 use super::{
     axis::Axis,
     ranking::{Ranking, Series, Verdict},
-    report::{UNKNOWN, listed},
     sweep_point::Point,
+    wording::{UNKNOWN, listed},
 };
 use locklab_report::{Table, summary::short};
 

@@ -2,7 +2,7 @@
 
 use tokio::time::Duration;
 
-use super::{ranking::Series, report::listed, sweep::Sweep, sweep_point::Point};
+use super::{ranking::Series, sweep::Sweep, sweep_point::Point, wording::listed};
 use locklab_locks::duration;
 use locklab_report::{Claim, Part};
 

@@ -6,8 +6,8 @@ use super::{
     holds::Holds,
     load::{Cell, Load},
     ranking::Series,
-    report::{format_number, listed},
     sweep::Sweep,
+    wording::{format_number, listed},
 };
 use crate::choose_ttl::hold_times;
 use locklab_cli::each_once;

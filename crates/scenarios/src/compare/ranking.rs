@@ -7,9 +7,9 @@ use super::{
     benchmark_run::Sample,
     checks,
     load::{Cell, Load},
-    report::UNKNOWN,
     sweep::Sweep,
     sweep_point::Point,
+    wording::UNKNOWN,
 };
 use locklab_cli::CompareArgs;
 use locklab_report::{Column, LockOutcome};

@@ -7,13 +7,12 @@ use super::{
     benchmark_run::Sample,
     load::{Cell, Load},
     ranking::{Ranking, Series, Verdict},
+    wording::{UNKNOWN, format_number, listed, percent},
 };
 use locklab_lab_report::chart;
 use locklab_locks::wait::RetryPolicy;
 use locklab_report::{Part, Picture, Table, counted, picture::Group, summary::rough};
 use locklab_shop::{measure::sample, strategy::Family};
-
-pub const UNKNOWN: &str = "–";
 
 /// The resolution of the servers' CPU time, in µs.
 const TICK_US: f64 = 10_000.0;
@@ -222,14 +221,6 @@ pub fn answer(ranking: &Ranking<'_>) -> Option<String> {
     Some(format!("No clear winner: {result}{failed}.{}", String::from_iter(reasons)))
 }
 
-/// Joins names as in "a, b and c".
-pub fn listed(names: impl IntoIterator<Item = String>) -> String {
-    match &Vec::from_iter(names)[..] {
-        [rest @ .., last] if !rest.is_empty() => format!("{} and {last}", rest.join(", ")),
-        names => names.concat(),
-    }
-}
-
 /// All runs of one strategy with one retry policy.
 struct CellSamples<'a> {
     cell: Cell,
@@ -305,25 +296,6 @@ impl CellSamples<'_> {
 
 fn max_wait_ms(run: &Sample) -> f64 {
     sample::quantile(&run.waits_ms, 1.0)
-}
-
-/// A number that is short enough for its column.
-pub fn format_number(number: f64) -> String {
-    match number {
-        it if !it.is_finite() => UNKNOWN.to_owned(),
-        it if it < 9.995 => format!("{it:.2}"),
-        it if it < 99.95 => format!("{it:.1}"),
-        it => format!("{it:.0}"),
-    }
-}
-
-/// Formats a share. A small one gets a decimal, because 1% decides whether a strategy copes.
-pub fn percent(share: f64) -> String {
-    match share * 100.0 {
-        it if it.is_nan() => UNKNOWN.to_owned(),
-        it if it > 0.0 && it < 10.0 => format!("{:.1}%", it.max(0.1)),
-        it => format!("{it:.0}%"),
-    }
 }
 
 enum Aggregate {
@@ -423,11 +395,6 @@ mod tests {
         let expected = "No clear winner: `safe` sold 605 units/s (600 to 610), but 40% of its \
             purchases failed. `fenced` was limited by a connection pool. Fix pool.";
         assert_eq!(answer(&all).unwrap(), expected);
-    }
-
-    #[test]
-    fn rounding_up_adds_no_digit() {
-        assert_eq!([9.99, 9.996, 99.9, 99.96].map(format_number), ["9.99", "10.0", "99.9", "100"]);
     }
 
     #[test]

@@ -5,7 +5,7 @@ use std::ptr;
 use super::{
     axis::Axis,
     ranking::{Series, Verdict},
-    report::percent,
+    wording::percent,
 };
 use locklab_locks::wait::RetryPolicy;
 use locklab_report::summary::short;

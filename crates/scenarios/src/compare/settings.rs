@@ -3,8 +3,8 @@
 use super::{
     axis::Axis,
     load::{Cell, Load},
-    report::UNKNOWN,
     sweep::Sweep,
+    wording::UNKNOWN,
 };
 use crate::harness::settings::Settings;
 use locklab_cli::{Config, each_once, waits_on_connection};

@@ -1,6 +1,6 @@
 //! The figures of one strategy and retry policy at one value of a sweep, over all its runs.
 
-use super::{benchmark_run::Sample, load::Load, report::percent, time_parts::TimeParts, traffic};
+use super::{benchmark_run::Sample, load::Load, time_parts::TimeParts, traffic, wording::percent};
 use locklab_cli::CompareArgs;
 use locklab_report::{
     LockOutcome,

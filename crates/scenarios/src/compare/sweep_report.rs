@@ -6,11 +6,11 @@ use super::{
     capacity, holds_report,
     load::{Cell, Load},
     ranking::{Ranking, Series},
-    report::{self, format_number, percent},
-    review,
+    report, review,
     sweep::Sweep,
     sweep_point::Point,
     time_report,
+    wording::{format_number, percent},
 };
 use locklab_cli::{CompareArgs, each_once};
 use locklab_lab_report::chart;

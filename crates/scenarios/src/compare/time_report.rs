@@ -6,9 +6,9 @@ use strum::VariantArray;
 use super::{
     axis::Axis,
     ranking::{Ranking, Series},
-    report::format_number,
     sweep_point::Point,
     time_parts::{Sum, TimeParts},
+    wording::format_number,
 };
 use locklab_report::{
     Part, Picture, Table,
