@@ -13,13 +13,6 @@ use crate::support::{
     redis_server::Redis,
 };
 
-/// Waits until the page contains a text, or no longer does.
-async fn wait_for_text(browser: &Browser, text: &str, is_shown: bool) {
-    let shows = format!("document.querySelector('main').textContent.includes({text:?})");
-    let description = format!("{text:?} is shown: {is_shown}");
-    browser.wait_for(&description, &format!("{shows} === {is_shown}")).await;
-}
-
 /// Everybody can read these pages and use what is on them: empty, and with much to tell.
 #[tokio::test]
 #[ignore = "slow"]
@@ -64,7 +57,7 @@ async fn charts_are_legible_on_a_phone() {
         browser.set_viewport(width, false).await;
         let scales = browser.eval(scales).await;
         let scales: Vec<f64> = serde_json::from_value(scales).unwrap();
-        assert!(scales.len() == 9 && scales.iter().all(|it| *it > 0.9), "{width} px: {scales:?}");
+        assert!(scales.len() == 10 && scales.iter().all(|it| *it > 0.9), "{width} px: {scales:?}");
     }
 }
 
@@ -79,7 +72,7 @@ async fn no_line_of_the_events_is_cut_off() {
     for lock in ["none", "mutex", "naive", "safe", "watchdog", "optimistic", "atomic", "queue"] {
         server.post(&format!("/purchase?product=p&lock={lock}&ttl=60s")).await;
     }
-    wait_for_text(&browser, "lock=queue: 1 sold", true).await;
+    browser.wait_for_text("lock=queue: 1 sold", true).await;
     let check = "const list = document.querySelector('.events > div');\
                  const edge = list.getBoundingClientRect().bottom;\
                  const lines = [...list.querySelectorAll('li > span')].flatMap(span => {\
@@ -104,26 +97,26 @@ async fn live_pages_show_sales_and_locks() {
     let browser = Browser::start().await;
     let (redis, server) = Redis::with_server(&[]).await;
     browser.open(&format!("{}/live", server.url)).await;
-    wait_for_text(&browser, "no purchases in the last five minutes", true).await;
+    browser.wait_for_text("no purchases in the last five minutes", true).await;
     let offers_help = "return document.querySelector('.no-traffic').checkVisibility()";
     assert_eq!(browser.eval(offers_help).await, true);
     server.reset("p", 9).await;
     server.post("/purchase?product=p&lock=watchdog&ttl=60s").await.assert_outcome("sold");
-    wait_for_text(&browser, "watchdog", true).await;
+    browser.wait_for_text("watchdog", true).await;
     assert_eq!(browser.eval(offers_help).await, false);
 
     browser.open(&format!("{}/locks", server.url)).await;
-    wait_for_text(&browser, "No locks are held", true).await;
+    browser.wait_for_text("No locks are held", true).await;
     redis.send::<()>(&["SET", "lock:p", "a foreign token", "PX", "600000"]).await;
-    wait_for_text(&browser, "Another instance or program", true).await;
+    browser.wait_for_text("Another instance or program", true).await;
     redis.send::<()>(&["DEL", "lock:p"]).await;
-    wait_for_text(&browser, "Another instance or program", false).await;
+    browser.wait_for_text("Another instance or program", false).await;
 
     browser.open(&format!("{}/problems", server.url)).await;
-    wait_for_text(&browser, "No problems", true).await;
+    browser.wait_for_text("No problems", true).await;
     server.reset("p", 1).await;
     server.race_overlapping(2, "product=p&lock=none").await;
-    wait_for_text(&browser, "lock=none oversold", true).await;
+    browser.wait_for_text("lock=none oversold", true).await;
     browser.assert_no_console_or_external_requests(&server.url).await;
 }
 
@@ -142,14 +135,14 @@ async fn paused_server_is_shown_as_stale() {
         .await
         .unwrap();
     browser.open(&format!("{}/live", server.url)).await;
-    wait_for_text(&browser, "no purchases in the last five minutes", true).await;
+    browser.wait_for_text("no purchases in the last five minutes", true).await;
     // Screen readers say what is new in an element that was there before.
     let is_visible = "return document.getElementById('stream-state').checkVisibility()";
     assert_eq!(browser.eval(is_visible).await, true);
     server.signal(Signal::SIGSTOP);
-    wait_for_text(&browser, "The server is not responding", true).await;
+    browser.wait_for_text("The server is not responding", true).await;
     server.signal(Signal::SIGCONT);
-    wait_for_text(&browser, "The server is not responding", false).await;
+    browser.wait_for_text("The server is not responding", false).await;
 }
 
 /// A screen reader says what a race does when that changes, and not again with every number.
@@ -186,7 +179,7 @@ async fn lease_can_be_revoked_on_its_page() {
     let held = format!("/purchase?lock=safe&ttl=90s&{}", hold_at("work"));
     let holder = tokio::spawn(server.request(Method::POST, &held).bearer_auth("s3cret").send());
     server.wait_for_paused(1).await;
-    wait_for_text(&browser, "An order in this process", true).await;
+    browser.wait_for_text("An order in this process", true).await;
     browser.open(&format!("{}/locks?product=default", server.url)).await;
     browser.assert_usable("the lock of a product").await;
     for (token, expected) in
@@ -196,7 +189,7 @@ async fn lease_can_be_revoked_on_its_page() {
         input.clear().await.unwrap();
         input.send_keys(token).await.unwrap();
         page.find(By::Css("form.force button")).await.unwrap().click().await.unwrap();
-        wait_for_text(&browser, expected, true).await;
+        browser.wait_for_text(expected, true).await;
     }
     // The history of a purchase is complete only when it has ended.
     server.end_pauses();
@@ -226,14 +219,14 @@ async fn live_page_can_be_cleared() {
     let server = Server::start(&["--admin-token=s3cret"]);
     browser.open(&format!("{}/live", server.url)).await;
     server.post("/purchase?lock=atomic").await.assert_outcome("sold");
-    wait_for_text(&browser, "lock=atomic: 1 sold, 0 oversold", true).await;
+    browser.wait_for_text("lock=atomic: 1 sold, 0 oversold", true).await;
     server.post("/live/clear").await.with_status(401);
     assert!(server.get("/live").await.text.contains("1 sold, 0 oversold"));
 
     browser.eval("return sessionStorage.setItem('admin_token', 's3cret')").await;
     browser.driver.find(By::Css(".lead button")).await.unwrap().click().await.unwrap();
     until("it is cleared", async || !server.get("/live").await.text.contains("1 sold")).await;
-    wait_for_text(&browser, "no purchases in the last five minutes", true).await;
+    browser.wait_for_text("no purchases in the last five minutes", true).await;
     let sold = "locklab_purchases_total{lock=\"atomic\",outcome=\"sold\"}";
     assert_eq!(server.metric(sold).await, 1.0);
 }

@@ -5,6 +5,7 @@ mod event_streams;
 mod lessons;
 mod live_page;
 mod mistakes;
+mod navigation;
 mod pages;
 mod product_pages;
 mod race_commands;

@@ -119,6 +119,29 @@ impl Browser {
             .await;
     }
 
+    /// Waits until the page contains a text, or no longer does.
+    pub async fn wait_for_text(&self, text: &str, is_shown: bool) {
+        let shows = format!("document.querySelector('main').textContent.includes({text:?})");
+        let description = format!("{text:?} is shown: {is_shown}");
+        self.wait_for(&description, &format!("{shows} === {is_shown}")).await;
+    }
+
+    /// The text of each element that matches a CSS selector.
+    pub async fn texts(&self, selector: &str) -> Vec<String> {
+        let script = format!(
+            "return [...document.querySelectorAll({selector:?})].map(it => it.textContent)"
+        );
+        serde_json::from_value(self.eval(&script).await).unwrap()
+    }
+
+    /// Clicks the first element that matches a CSS selector, as soon as there is one. A script
+    /// clicks, because a live update may replace the element at any time.
+    pub async fn click(&self, selector: &str) {
+        let element = format!("document.querySelector({selector:?})");
+        self.wait_for(&format!("{selector} exists"), &format!("{element} !== null")).await;
+        self.eval(&format!("{element}.click()")).await;
+    }
+
     /// Sets the viewport width, and the light or dark theme.
     pub async fn set_viewport(&self, width: u32, is_dark: bool) {
         let tools = self.driver.cdp();

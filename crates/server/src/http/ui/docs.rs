@@ -25,6 +25,9 @@ use locklab_api::{
 /// The longest search query, in characters.
 const QUERY_MAX: usize = 200;
 
+/// The pages whose tables define terms and strategies.
+const DEFINING_PAGES: [&str; 2] = ["glossary.md", "strategies.md"];
+
 /// A page of the manual.
 struct ManualPage {
     name: &'static str,
@@ -40,7 +43,8 @@ impl ManualPage {
     }
 
     fn document(&self) -> &Document {
-        self.rendered.get_or_init(|| markdown::render(self.text))
+        self.rendered
+            .get_or_init(|| markdown::render(self.text, DEFINING_PAGES.contains(&self.name)))
     }
 }
 
@@ -64,6 +68,14 @@ include!(env!("TOPICS_FILE"));
 
 fn pages() -> impl Iterator<Item = &'static ManualPage> {
     TOPICS.iter().flat_map(|(_, pages)| *pages)
+}
+
+/// A link to a section, such as `http.md#audit`, with its heading as the text.
+pub fn link(target: &str) -> Markup {
+    let (name, anchor) = target.split_once('#').unwrap_or_default();
+    let mut sections = pages().filter(|it| it.name == name).flat_map(|it| &it.document().sections);
+    let heading = sections.find(|it| it.anchor == anchor).map_or(target, |it| &it.heading);
+    html! { a href={ "/docs/" (target) } { (heading) } }
 }
 
 /// A page as HTML that needs no server, for report files.
@@ -120,6 +132,7 @@ fn index_or_search(query: &str) -> Page {
         name: page.name,
         about: page.about,
         sections: &page.document().sections,
+        definitions: &page.document().definitions,
     });
     let results = search::results(query, &searched.collect::<Vec<_>>());
     let article = html! {

@@ -41,12 +41,13 @@ const swap = html => {
 const SILENT_MS = 15000;
 const AWAY = 'The server is not responding. This page shows old data until it reconnects.';
 
+const state = document.getElementById('stream-state');
+/** Shows a message above the page, unless it is shown: a screen reader would say it again. */
+const tell = text => { if (state.textContent !== text) state.textContent = text; };
+
 /** Receives the stream that an element names, until the event `end`. */
 roles['[data-stream]'] = element => {
-  const state = document.getElementById('stream-state');
   let source = null, silence = null, hasEnded = false;
-  // A screen reader would say the same text again.
-  const tell = text => { if (state.textContent !== text) state.textContent = text; };
   const close = () => { clearTimeout(silence); source.close(); };
   /** Connects again after a long silence. By itself, a browser would wait for ever. */
   const listen = () => {
@@ -109,6 +110,41 @@ const post = async (path, token = sessionStorage.getItem('admin_token')) => {
   return typed ? post(path, typed) : reply;
 };
 
+/** How long the error of a request is shown, in ms. It says nothing about the present after that. */
+const ERROR_MS = 8000;
+
+/** Removes an error of a past request. */
+roles['[data-fades]'] = error => setTimeout(() => error.remove(), ERROR_MS);
+
+/** Replaces the parts of an element every two seconds, with those of the page that it names. */
+roles['[data-poll]'] = async element => {
+  for (;;) {
+    await new Promise(resolve => { setTimeout(resolve, 2000); });
+    if (document.hidden) continue;
+    const reply = await fetch(element.dataset.poll, { headers: { accept: 'text/html' } }).catch(() => null);
+    const page = new DOMParser().parseFromString(await reply?.text().catch(() => '') ?? '', 'text/html');
+    const parts = page.querySelector('[data-poll]');
+    tell(parts ? '' : AWAY);
+    if (parts) swap(parts.innerHTML);
+  }
+};
+
+/** Each answer of a questionnaire loads the page again, which then keeps its place. */
+roles['.questions'] = questions => {
+  const place = JSON.parse(sessionStorage.getItem('place'));
+  sessionStorage.removeItem('place');
+  const controls = () => [...questions.querySelectorAll('a, button')];
+  if (place) {
+    controls()[place.control]?.focus({ preventScroll: true });
+    scrollTo({ top: place.top, behavior: 'instant' });
+  }
+  const remember = control => {
+    sessionStorage.setItem('place', JSON.stringify({ top: scrollY, control: controls().indexOf(control) }));
+  };
+  every('a', questions, it => it.addEventListener('click', () => remember(it)));
+  questions.addEventListener('submit', event => remember(event.submitter));
+};
+
 /** Sends requests, one after the other, and shows what came of them. */
 roles['button[data-sends]'] = button => {
   button.hidden = false;
@@ -118,7 +154,9 @@ roles['button[data-sends]'] = button => {
       const reply = await post(path);
       if (reply?.ok) continue;
       const why = (await reply?.json().catch(() => null))?.detail;
-      document.getElementById('stream-state').textContent = why ?? AWAY;
+      const error = why ?? 'The server is not responding.';
+      tell(error);
+      setTimeout(() => { if (state.textContent === error) tell(''); }, ERROR_MS);
       button.disabled = false;
       return;
     }

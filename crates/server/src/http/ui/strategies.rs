@@ -9,7 +9,10 @@ use locklab_shop::{
     backends::Backends,
     registry::Definition,
     shop::Shop,
-    strategy::{Expected, Family, StrategyId},
+    strategy::{
+        Exclusion, Expected, Family, StrategyId,
+        server::{Backend, Store},
+    },
 };
 
 /// An entry of the shortlist.
@@ -204,6 +207,7 @@ fn entry(strategy: StrategyId, unavailable: Option<&str>, requires_token: bool) 
                         dt { "Lock service" } dd { code { (name) } }
                     }
                     dt { "Data store" } dd { code { (definition.store.name()) } }
+                    dt { "Manual" } dd { (docs::link(manual_section(definition))) }
                     @if let Some(reason) = unavailable {
                         dt { "Not available" } dd.away { (ui::flags(reason)) }
                     }
@@ -220,6 +224,30 @@ fn entry(strategy: StrategyId, unavailable: Option<&str>, requires_token: bool) 
                 }
             }
         }
+    }
+}
+
+/// The section of the manual that explains a strategy.
+fn manual_section(strategy: &Definition) -> &'static str {
+    match (strategy.exclusion, strategy.expected) {
+        _ if strategy.is_custom => "strategies.md#a-lock-of-your-own",
+        (Exclusion::None, _) => "how-locks-fail.md#race-condition",
+        (Exclusion::Row, _) => "transactions.md#row-locks",
+        (Exclusion::Version, _) => "choosing.md#optimistic-locking-or-row-lock",
+        (Exclusion::Atomic, _) => "choosing.md#choosing-a-lock",
+        (Exclusion::Queue, _) | (_, Expected::ExactOnOneServer | Expected::ExactInLayers) => {
+            "choosing.md#alternatives-to-a-lock"
+        }
+        (_, Expected::OversellsOrSticks) => "how-locks-fail.md#the-naive-lock",
+        (_, Expected::ExactWhileConnected) => "choosing.md#database-locks",
+        (_, Expected::ExactWhileRenewed) => "how-locks-fail.md#lease-expiry",
+        _ => match strategy.backend {
+            Backend::Redlock => "how-locks-fail.md#failover-and-redlock",
+            Backend::Etcd | Backend::ZooKeeper => "strategies.md#lock-service-comparison",
+            _ if strategy.has_fencing_token() => "fencing.md#fencing-in-locklab",
+            _ if strategy.store == Store::Redis => "how-locks-fail.md#lease-expiry",
+            _ => "choosing.md#redis-lock-or-row-lock",
+        },
     }
 }
 

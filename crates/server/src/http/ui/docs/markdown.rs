@@ -9,6 +9,8 @@ pub struct Document {
     pub html: String,
     /// The first one is the text between the title and the next heading.
     pub sections: Vec<Section>,
+    /// The table rows that define a term or a strategy. Their text is in no section.
+    pub definitions: Vec<Section>,
 }
 
 pub struct Section {
@@ -19,16 +21,20 @@ pub struct Section {
     pub text: String,
 }
 
-pub fn render(markdown: &str) -> Document {
-    let mut parser = Parser::new_ext(markdown, Options::ENABLE_TABLES);
+/// If the page `defines`, each row of a table of terms or strategies is a definition.
+pub fn render(markdown: &str, defines: bool) -> Document {
+    let mut parser = Parser::new_ext(markdown, Options::ENABLE_TABLES).into_offset_iter();
     let mut events = Vec::new();
     let mut sections = Vec::<Section>::new();
     let raw = |html: String| Event::InlineHtml(html.into());
+    let mut definitions = Vec::<Section>::new();
     let mut is_linked = true;
-    while let Some(event) = parser.next() {
+    let mut is_defining_table = false;
+    let mut is_in_definition = false;
+    while let Some((event, range)) = parser.next() {
         // The events up to the end of the element that this one starts.
         let mut until = |end: TagEnd| -> Vec<Event<'_>> {
-            parser.by_ref().take_while(|it| *it != Event::End(end)).collect()
+            parser.by_ref().map(|(it, _)| it).take_while(|it| *it != Event::End(end)).collect()
         };
         let mut text = plain_text(std::slice::from_ref(&event));
         match event {
@@ -60,6 +66,26 @@ pub fn render(markdown: &str) -> Document {
             Event::Start(Tag::Table(_)) => {
                 events.extend([raw("<div class=\"wide\">".to_owned()), event]);
             }
+            Event::Start(Tag::TableHead) => {
+                let first = first_cell(&markdown[range]);
+                is_defining_table = defines && ["term", "strategy"].contains(&&*first);
+                events.push(event);
+            }
+            Event::Start(Tag::TableRow) if is_defining_table => {
+                let heading = first_cell(&markdown[range]);
+                let anchor = anchor(&heading, &definitions);
+                // The anchor goes into the first cell.
+                events.extend([event, Event::Start(Tag::TableCell)]);
+                parser.next();
+                events.push(raw(html! { span.definition id=(anchor) {} }.into_string()));
+                let level = HeadingLevel::H6;
+                definitions.push(Section { level, heading, anchor, text: String::new() });
+                is_in_definition = true;
+            }
+            Event::End(TagEnd::TableRow) => {
+                is_in_definition = false;
+                events.push(event);
+            }
             Event::End(TagEnd::Table) => events.extend([event, raw("</div>".to_owned())]),
             Event::Start(Tag::Link { link_type, dest_url, title, id }) => {
                 let target = served_link(&dest_url);
@@ -70,13 +96,19 @@ pub fn render(markdown: &str) -> Document {
             Event::End(TagEnd::Link) if !is_linked => {}
             event => events.push(event),
         }
-        if let Some(section) = sections.last_mut() {
+        let owner = if is_in_definition { &mut definitions } else { &mut sections };
+        if let Some(section) = owner.last_mut() {
             section.text.push_str(&text);
         }
     }
     let mut html = String::new();
     pulldown_cmark::html::push_html(&mut html, events.into_iter());
-    Document { html, sections }
+    Document { html, sections, definitions }
+}
+
+/// The text of the first cell of a table row in Markdown.
+fn first_cell(row: &str) -> String {
+    row.trim_start_matches('|').split('|').next().unwrap_or_default().trim().replace('`', "")
 }
 
 /// The text as HTML, with each range such as `10–11` on one line. Browsers break after a dash.
@@ -130,18 +162,18 @@ mod tests {
                      [d](../load-tests/README.md#x)";
         let expected = "<p>a <a href=\"http.md\">b</a> <a href=\"http.md\">c</a> \
                         <a href=\"load-tests.md#x\">d</a></p>\n";
-        assert_eq!(render(links).html, expected);
+        assert_eq!(render(links, false).html, expected);
     }
 
     #[test]
     fn ranges_are_not_broken() {
         let expected = "<p>a &lt; 5 <span class=\"range\">(4–6)</span> ms</p>\n";
-        assert_eq!(render("a < 5 (4–6) ms").html, expected);
+        assert_eq!(render("a < 5 (4–6) ms", false).html, expected);
     }
 
     #[test]
     fn repeated_headings_get_distinct_anchors() {
-        let sections = render("# Title\n## A `b`\none\n## A `b`\ntwo").sections;
+        let sections = render("# Title\n## A `b`\none\n## A `b`\ntwo", false).sections;
         let found: Vec<_> = sections.iter().map(|it| (&*it.anchor, it.text.trim())).collect();
         assert_eq!(found, [("title", ""), ("a-b", "one"), ("a-b-1", "two")]);
     }

@@ -21,6 +21,7 @@ pub struct Source<'a> {
     /// Its description, which is searched as part of its first section.
     pub about: &'a str,
     pub sections: &'a [Section],
+    pub definitions: &'a [Section],
 }
 
 struct Hit<'a> {
@@ -70,12 +71,22 @@ pub fn results(query: &str, pages: &[Source<'_>]) -> Markup {
 
 fn find<'a>(terms: &[&str], pages: &[Source<'a>]) -> Vec<Hit<'a>> {
     let mut hits = Vec::new();
-    for &Source { name: page, about, sections } in pages {
+    for &Source { name: page, about, sections, definitions } in pages {
         let title = sections.first().map_or(page, |it| &it.heading);
-        hits.extend(sections.iter().enumerate().filter_map(|(index, section)| {
-            let about = if index == 0 { about } else { "" };
-            Some(Hit { page, title, about, section, score: score(terms, title, about, section)? })
-        }));
+        hits.extend(sections.iter().chain(definitions).enumerate().filter_map(
+            |(index, section)| {
+                let about = if index == 0 { about } else { "" };
+                // A whole page about the query comes first, then its definition, then any section.
+                let weight = match index {
+                    0 => 60,
+                    _ if index >= sections.len() => 40,
+                    _ => 20,
+                };
+                let bonus = weight * usize::from(is_named(section, terms));
+                let score = score(terms, title, about, section)? + bonus;
+                Some(Hit { page, title, about, section, score })
+            },
+        ));
     }
     hits.sort_by_key(|hit| Reverse(hit.score));
     hits
@@ -116,8 +127,14 @@ fn score(terms: &[&str], title: &str, about: &str, section: &Section) -> Option<
         Some(50 * usize::from(is_whole) + in_headings + matches(&text, term).min(5))
             .filter(|score| *score > 0)
     };
-    let is_heading = heading.split_whitespace().map(stem).eq(terms.iter().copied());
-    Some(terms.iter().map(term_score).sum::<Option<usize>>()? + 20 * usize::from(is_heading))
+    terms.iter().map(term_score).sum()
+}
+
+/// Whether the query is a section's heading, or one of the synonyms in it.
+fn is_named(section: &Section, terms: &[&str]) -> bool {
+    let is_query = |name: &str| name.split_whitespace().map(stem).eq(terms.iter().copied());
+    let heading = section.heading.to_lowercase();
+    is_query(&heading) || heading.split(',').any(is_query)
 }
 
 /// The words around the first match, with all matches marked. They come from the page's
