@@ -67,6 +67,9 @@ pub struct EventReply<'a> {
     /// The load test's `X-Run-Id`, if the client sent one.
     #[serde(skip_serializing_if = "Option::is_none")]
     run_id: Option<&'a str>,
+    /// True if `fault=skip@lock-row` made the order read without `FOR UPDATE`; otherwise absent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    skips_row_lock: Option<bool>,
     /// The offset between this event's clock and the data store's clock; absent if unknown.
     #[serde(skip_serializing_if = "Option::is_none")]
     store_clock: Option<StoreClock>,
@@ -185,6 +188,7 @@ fn replies(record: &Record) -> impl Iterator<Item = EventReply<'_>> {
         server,
         lock,
         run_id,
+        skips_row_lock: record.skips_row_lock.then_some(true),
         store_clock,
     })
 }

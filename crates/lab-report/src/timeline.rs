@@ -1,15 +1,16 @@
 //! Builds a timeline from a product's history: lock holders, stale holders, atomic writes, the
-//! stock that each buyer read, and the sales.
+//! stock that each buyer read, and how each purchase ended.
 
+mod lock_free;
 mod mistake_marks;
+mod outcome_marks;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use self::mistake_marks::MISTAKE_MARKS;
+use self::{mistake_marks::MISTAKE_MARKS, outcome_marks::OUTCOME_MARKS};
 use crate::strategy_names;
-use locklab_locks::step::Step;
 use locklab_report::timeline::{
-    EXPIRY, Lane, Mark, Meaning, REFUSED, SOLD, Shade, Span, TOO_MUCH, Timeline, WAITING,
+    EXPIRY, Lane, Mark, Meaning, SOLD, Shade, Span, TOO_MUCH, Timeline, WAITING,
 };
 use locklab_shop::{
     history::{
@@ -19,7 +20,7 @@ use locklab_shop::{
     },
     outcome::Outcome,
     stock::ledger::Tally,
-    strategy::{Family, StrategyId},
+    strategy::{Exclusion, Family, StrategyId},
 };
 
 /// The title if no buyer held a lock.
@@ -30,7 +31,9 @@ const ATOMIC_TITLE: &str = "Atomic writes";
 const ROW_LOCK: Meaning = Meaning::event("holds the row lock", "{who} acquires the row lock{on}");
 const ATOMIC: Meaning =
     Meaning::event("atomic operation", "{who} sends its purchase{of} to the data store");
-const LETTERS: [(char, Meaning); 5] = [
+const ATTEMPT: Meaning =
+    Meaning::event("attempt, until its write or retry", "{who} begins an attempt{on}");
+const LETTERS: [(char, Meaning); 6] = [
     (WAITING, Meaning::WAITING),
     (EXPIRY, Meaning::EXPIRY),
     (SOLD, Meaning::event("sold", "{who} completes its purchase{of}")),
@@ -38,14 +41,13 @@ const LETTERS: [(char, Meaning); 5] = [
         TOO_MUCH,
         Meaning::event("oversold", "{who} completes its purchase{of} and oversells the product"),
     ),
-    (
-        REFUSED,
-        Meaning::event("write rejected", "the data store rejects the stale write from {who}"),
-    ),
+    lock_free::RETRY,
+    lock_free::ROLLBACK,
 ];
 
-/// Builds a timeline with a lane for each order that had a lease or that the store serialized;
-/// `None` if there was none. `name` maps an order id to its name. Unnamed orders are numbered.
+/// Builds a timeline with a lane for each order that had a lease or reached the store, and then for
+/// each other named order that has ended. `None` if there is no lane. `name` maps an order id to
+/// its name. Unnamed orders are numbered.
 pub fn from_history(
     tally: &Tally,
     history: &[Record],
@@ -53,9 +55,22 @@ pub fn from_history(
 ) -> Option<Timeline> {
     let traces = Traces::new(history);
     let sales = instants(traces.iter().flat_map(Trace::sales).map(|sale| (sale.sold, sale.at_ns)));
-    let lane = |trace| Some((trace, lane(tally, &sales, trace)?));
-    let mut lanes: Vec<(&Trace<'_>, Lane)> = traces.iter().filter_map(lane).collect();
-    lanes.sort_by_key(|(_, lane)| lane.spans.iter().map(|span| span.from_ns).min());
+    let row_grants = lock_free::row_grants(&traces);
+    let lane = |trace| {
+        let mut lane = lease_lane(trace).unwrap_or_else(|| lock_free::lane(trace, &row_grants));
+        lane.marks.splice(0..0, read_marks(trace));
+        lane.marks.extend(sold(tally, &sales, trace));
+        lane.marks.extend(outcome_marks::of(trace));
+        (trace, lane)
+    };
+    let mut lanes: Vec<(&Trace<'_>, Lane)> = traces.iter().map(lane).collect();
+    lanes.retain(|(trace, lane)| {
+        !lane.spans.is_empty() || !lane.marks.is_empty() && name(trace.order_id).is_some()
+    });
+    lanes.sort_by_key(|(_, lane)| {
+        let began_ns = lane.spans.iter().map(|span| span.from_ns).min();
+        (began_ns.is_none(), began_ns.or(lane.marks.first().map(|mark| mark.at_ns)))
+    });
     for (number, (trace, lane)) in lanes.iter_mut().enumerate() {
         lane.name = name(trace.order_id).unwrap_or_else(|| format!("buyer {}", number + 1));
     }
@@ -63,7 +78,10 @@ pub fn from_history(
     mark_overlaps(&mut lanes);
     let spans = || lanes.iter().flat_map(|lane| &lane.spans);
     let marks = || lanes.iter().flat_map(|lane| &lane.marks).map(|mark| mark.at_ns);
-    let from_ns = spans().map(|span| span.from_ns).chain(marks()).min()?;
+    // Without any span, the picture is about the waits.
+    let starts = orders.iter().filter(|_| spans().next().is_none()).filter_map(|it| it.invoked());
+    let starts = starts.map(|(invoked, _)| invoked.event.at_ns);
+    let from_ns = spans().map(|span| span.from_ns).chain(marks()).chain(starts).min()?;
     let until_ns = spans().map(|span| span.until_ns).chain(marks()).max()?;
     for (trace, lane) in orders.into_iter().zip(&mut lanes) {
         let waits = waiting(trace, lane, from_ns, until_ns);
@@ -71,14 +89,25 @@ pub fn from_history(
     }
     let leases = || traces.iter().flat_map(Trace::leases);
     let has_lock = leases().any(|it| it.exclusive || it.mistake().is_some());
-    let is_lock_free = leases().next().is_none();
+    let excludes_by = |exclusion| {
+        traces.iter().filter_map(strategy).any(|it| it.definition().exclusion == exclusion)
+    };
+    let is_lock_free = leases().next().is_none() && !excludes_by(Exclusion::Lease);
+    let has_lock = has_lock || !is_lock_free && leases().next().is_none();
     let has_row_lock = is_lock_free && traces.iter().any(locks_rows);
+    let skips_row_lock = is_lock_free && traces.iter().any(|trace| trace.skips_row_lock);
+    let has_unlocked = excludes_by(Exclusion::Version) || excludes_by(Exclusion::Atomic);
     let (title, granted) = match (has_lock, has_row_lock) {
+        (true, _) | (_, true) if has_unlocked => {
+            ("Lock timeline", Meaning::label("holds the lock, or buys under a lock-free strategy"))
+        }
         (true, _) => ("Lock timeline", Meaning::label("holds the lock")),
         _ if is_lock_free && traces.iter().any(is_custom) => {
             ("Sales timeline", Meaning::label("buying"))
         }
         (_, true) => ("Lock timeline", ROW_LOCK),
+        _ if skips_row_lock => (UNLOCKED_TITLE, ATOMIC),
+        _ if is_lock_free && excludes_by(Exclusion::Version) => ("Optimistic attempts", ATTEMPT),
         _ if is_lock_free => (ATOMIC_TITLE, ATOMIC),
         _ => (UNLOCKED_TITLE, Meaning::label("holds the lock")),
     };
@@ -89,6 +118,7 @@ pub fn from_history(
     let (believed, overlap) = match has_lock {
         true if leases().all(|it| it.exclusive) => (stale, "concurrent holders"),
         true => ("running without the product's lock", "concurrent read-modify-write"),
+        false if skips_row_lock => ("in a transaction", "concurrent transactions"),
         false => ("running without a lock", "concurrent read-modify-write"),
     };
     let shades = [
@@ -118,6 +148,7 @@ pub fn from_history(
         legend: shades.into_iter().filter(|(shade, _)| visible.contains(shade)).collect(),
         letters: LETTERS
             .into_iter()
+            .chain(OUTCOME_MARKS)
             .chain(MISTAKE_MARKS.map(|(_, letter, meaning)| (letter, meaning)))
             .filter(|(letter, _)| marked.contains(letter))
             .chain(seen_units)
@@ -127,30 +158,12 @@ pub fn from_history(
     })
 }
 
-/// Redraws the timeline of a row-lock strategy whose reads skipped `FOR UPDATE`. A history does not
-/// record that fault, so [`from_history`] shows each transaction as a lock holder.
-#[must_use]
-pub fn without_row_lock(mut timeline: Timeline) -> Timeline {
-    for lane in &mut timeline.lanes {
-        lane.marks.retain(|mark| mark.letter != WAITING);
-        for span in &mut lane.spans {
-            span.shade = Shade::Believed;
-        }
-    }
-    mark_overlaps(&mut timeline.lanes);
-    timeline.letters.retain(|(letter, _)| *letter != WAITING);
-    let legend = vec![
-        (Shade::Believed, Meaning::label("in a transaction")),
-        (Shade::Overlap, Meaning::label("concurrent transactions")),
-    ];
-    Timeline { title: UNLOCKED_TITLE.to_owned(), legend, ..timeline }
-}
-
 /// Whether the order's only lock is a row lock.
 fn locks_rows(trace: &Trace<'_>) -> bool {
-    strategy(trace).is_some_and(|id| {
-        id.definition().family() == Family::LockFree && id.definition().locks_rows()
-    })
+    !trace.skips_row_lock
+        && strategy(trace).is_some_and(|id| {
+            id.definition().family() == Family::LockFree && id.definition().locks_rows()
+        })
 }
 
 fn is_custom(trace: &Trace<'_>) -> bool {
@@ -161,8 +174,8 @@ fn strategy(trace: &Trace<'_>) -> Option<StrategyId> {
     trace.invoked()?.0.origin.lock.parse().ok()
 }
 
-/// Marks when an order began to wait for each of its leases or row locks. Omits waits that are too
-/// short to see in a timeline with these ends.
+/// Marks when an order began to wait for each of its leases or row locks, and for one that it never
+/// got. Omits waits that are too short to see in a timeline with these ends.
 fn waiting(trace: &Trace<'_>, lane: &Lane, from_ns: u64, until_ns: u64) -> Vec<Mark> {
     let Some((invoked, _)) = trace.invoked() else { return Vec::new() };
     let leases = trace.leases().filter(|lease| lease.exclusive);
@@ -170,6 +183,11 @@ fn waiting(trace: &Trace<'_>, lane: &Lane, from_ns: u64, until_ns: u64) -> Vec<M
     if locks_rows(trace) {
         held.extend(lane.spans.iter().map(|span| (span.from_ns, span.until_ns)));
     }
+    let was_blocked = match trace.failure() {
+        Some(Outcome::Conflict) => locks_rows(trace),
+        failure => failure == Some(Outcome::Busy),
+    };
+    held.extend(trace.ended().filter(|_| was_blocked).map(|it| (it.event.at_ns, it.event.at_ns)));
     let mut at_ns = invoked.event.at_ns.max(from_ns);
     let mut marks = Vec::new();
     for (granted_ns, ended_ns) in held {
@@ -211,38 +229,6 @@ fn read_marks<'a>(trace: &'a Trace<'_>) -> impl Iterator<Item = Mark> + 'a {
     })
 }
 
-/// Builds the lane of an order that the store serialized without a lease: from the locking read, or
-/// from sending the atomic statement, until the reply.
-fn lock_free_lane(tally: &Tally, sales: &BTreeMap<i64, u64>, trace: &Trace<'_>) -> Option<Lane> {
-    let (invoked, _) = trace.invoked()?;
-    let definition = invoked.origin.lock.parse::<StrategyId>().ok()?.definition();
-    let is_alone = definition.steps.contains(&Step::Take) || definition.locks_rows();
-    if definition.family() != Family::LockFree || !is_alone {
-        return None;
-    }
-    let span = |from_ns, until_ns| Span { from_ns, until_ns, shade: Shade::Granted };
-    let mut spans: Vec<Span> = Vec::new();
-    for lane in trace.lanes() {
-        let written = lane.iter().filter(|it| matches!(it.event.kind, EventKind::Written { .. }));
-        spans.extend(written.map(|it| {
-            let sent_ns = it.event.began_ns();
-            span(last_read(lane, sent_ns).map_or(sent_ns, |read| read.at_ns), it.event.at_ns)
-        }));
-    }
-    let mut marks: Vec<Mark> = read_marks(trace).collect();
-    if spans.is_empty() {
-        let ended = trace.ended().filter(|_| trace.failure() == Some(Outcome::SoldOut))?;
-        let at_ns = ended.event.at_ns;
-        let from_ns = marks.last().map_or(invoked.event.at_ns, |read| read.at_ns);
-        spans.push(span(from_ns, at_ns));
-        if marks.is_empty() {
-            marks.push(Mark { at_ns, letter: '0' });
-        }
-    }
-    marks.extend(sold(tally, sales, trace));
-    Some(Lane::new(String::new(), spans, marks))
-}
-
 /// Marks the sales of an order.
 fn sold(tally: &Tally, sales: &BTreeMap<i64, u64>, trace: &Trace<'_>) -> Vec<Mark> {
     let mark = |sale: ConfirmedSale<'_>| {
@@ -252,14 +238,14 @@ fn sold(tally: &Tally, sales: &BTreeMap<i64, u64>, trace: &Trace<'_>) -> Vec<Mar
     trace.sales().map(mark).collect()
 }
 
-/// Builds the lane of an order. `None` if it had no lease and the store did not serialize it.
-fn lane(tally: &Tally, sales: &BTreeMap<i64, u64>, trace: &Trace<'_>) -> Option<Lane> {
+/// The leases of an order as a lane. `None` if it had none.
+fn lease_lane(trace: &Trace<'_>) -> Option<Lane> {
     let leases: Vec<HeldLease<'_>> = trace.leases().collect();
     if leases.is_empty() {
-        return lock_free_lane(tally, sales, trace);
+        return None;
     }
     let mut spans = Vec::new();
-    let mut marks = read_marks(trace).collect::<Vec<_>>();
+    let mut marks = Vec::new();
     for lease in leases {
         let from_ns = lease.at_ns;
         let believed_ns = lease.believed_until().max(from_ns);
@@ -278,9 +264,6 @@ fn lane(tally: &Tally, sales: &BTreeMap<i64, u64>, trace: &Trace<'_>) -> Option<
         let over = lease.until_ns.filter(|at_ns| !may_last && *at_ns == lease.stood_until());
         marks.extend(over.map(|at_ns| Mark { at_ns, letter: EXPIRY }));
     }
-    marks.extend(sold(tally, sales, trace));
-    let refused = trace.ended().filter(|_| trace.failure() == Some(Outcome::Fenced));
-    marks.extend(refused.map(|ended| Mark { at_ns: ended.event.at_ns, letter: REFUSED }));
     Some(Lane::new(String::new(), spans, marks))
 }
 

@@ -22,6 +22,8 @@ pub const SOLD: char = 'W';
 pub const TOO_MUCH: char = 'X';
 /// The letter for a stale write that the store rejected, because it had seen a newer holder.
 pub const REFUSED: char = 'F';
+/// The letter for a purchase that found no stock. Other digits are the stock that one read.
+pub const SOLD_OUT: char = '0';
 /// The letter for a TTL expiry.
 pub const EXPIRY: char = 'T';
 /// The letter for a killed process.

@@ -20,7 +20,7 @@ use super::{
     },
 };
 use locklab_cli::{Expect, OversellArgs};
-use locklab_lab_report::{LabReport, Run, RunEntry, chart, timeline::without_row_lock};
+use locklab_lab_report::{LabReport, Run, RunEntry, chart};
 use locklab_locks::{
     duration,
     fault::{Action, Fault},
@@ -185,9 +185,6 @@ async fn sell(
     if !runs.is_empty() {
         judge(&mut part, guarantee, &race, &runs);
         require_test(&mut part, &race, is_tested);
-    }
-    if args.skip_row_lock {
-        timeline = timeline.map(without_row_lock);
     }
     part.pictures.extend(timeline.map(Picture::Timeline));
     (part, runs)

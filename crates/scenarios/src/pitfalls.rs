@@ -8,7 +8,7 @@ use tokio::time::Duration;
 
 use super::{Harness, RunContext, ScenarioError, harness::untested::TestedLocks};
 use locklab_cli::{Pitfall, PitfallsArgs, each_once};
-use locklab_lab_report::{LabReport, Run, RunEntry};
+use locklab_lab_report::{LabReport, Run};
 use locklab_locks::lock::holders::Holder;
 use locklab_report::{
     Claim, Part, Report, Timeline,
@@ -128,13 +128,5 @@ fn mark(timeline: &mut Timeline, buyer: &str, at_ns: u64, (letter, meaning): (ch
     timeline.until_ns = timeline.until_ns.max(at_ns);
     if !timeline.letters.contains(&(letter, meaning)) {
         timeline.letters.push((letter, meaning));
-    }
-}
-
-/// Marks when a buyer began to wait for the lock and, if it never got it, when it gave up.
-fn mark_wait(timeline: &mut Timeline, buyer: &str, entry: &RunEntry) {
-    mark(timeline, buyer, entry.began_ns, ('.', Meaning::WAITING));
-    if !entry.lock_acquired {
-        mark(timeline, buyer, entry.ended_ns, ('G', Meaning::event("gives up", "{who} gives up")));
     }
 }

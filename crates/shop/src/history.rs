@@ -51,6 +51,9 @@ pub struct Record {
     /// How the order was told to misuse its lock, whether or not it came to that.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mistake: Option<Mistake>,
+    /// Whether a fault made the order read its rows without `FOR UPDATE`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub skips_row_lock: bool,
     /// Whether the order found a lock held, or waited behind another. Only its last record says so,
     /// and only under a strategy that has waiters.
     #[serde(default, skip_serializing_if = "Option::is_none")]

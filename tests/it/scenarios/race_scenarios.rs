@@ -368,7 +368,7 @@ async fn dead_holder_blocks_until_its_lease_expires() {
     }
     let lanes = |lock: &str| list(&part(lock)["pictures"][0], "lanes");
     let names: Vec<&str> = lanes("safe").iter().map(|it| it["name"].as_str().unwrap()).collect();
-    assert_eq!(names, ["first buyer", "next buyer"]);
+    assert_eq!(names, ["first buyer", "second buyer", "third buyer", "next buyer"]);
     // The picture shows that the dead one held a lock of the database until it was killed.
     let lanes = lanes("postgres-advisory");
     let dead = lanes.iter().find(|lane| list(lane, "marks").iter().any(|it| it["letter"] == "K"));

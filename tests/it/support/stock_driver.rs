@@ -212,6 +212,7 @@ impl StockDriver {
                 run_id: None,
                 retry: None,
                 mistake: None,
+                skips_row_lock: false,
                 contended: None,
                 events: vec![Event { at_ns: number, kind: EventKind::Ok }],
             },

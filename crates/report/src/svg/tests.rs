@@ -113,11 +113,11 @@ fn timeline(lanes: usize, marks: &[(u64, char)]) -> Timeline {
 fn any_timeline_renders() {
     let marks: Vec<_> =
         (0..500).map(|at| (at * 4, ['W', 'K', 'T', 'X'][at as usize % 4])).collect();
-    for lanes in [0, 1, 2, 12, 13, 60, 61, 500] {
+    for lanes in [0, 1, 2, 12, 13, 200, 201] {
         for marks in [&[][..], &[(1_200, 'X')], &marks] {
             let svg = drawn(&Picture::Timeline(timeline(lanes, marks)));
-            let is_truncated = svg.contains(&format!("the first 60 of {lanes} rows"));
-            assert_eq!(is_truncated, lanes > 60);
+            let is_truncated = svg.contains(&format!("the first 200 of {lanes} rows"));
+            assert_eq!(is_truncated, lanes > 200);
         }
     }
     let no_time = Timeline { until_ns: 100, ..timeline(2, &marks) };

@@ -17,11 +17,11 @@ use super::{
 use crate::{
     Timeline,
     summary::short,
-    timeline::{Lane, Shade},
+    timeline::{Lane, SOLD_OUT, Shade},
 };
 
 /// The maximum number of lanes drawn.
-const LANES_MAX: usize = 60;
+const LANES_MAX: usize = 200;
 /// With more lanes than this, lanes are thinner and have no labels.
 const LABELLED_MAX: usize = 12;
 /// From this width on, a few lanes are drawn further apart, in pixels.
@@ -79,6 +79,9 @@ pub fn draw(timeline: &Timeline, across: i32) -> Markup {
 fn explain(timeline: &Timeline, unexplained: &BTreeSet<Symbol>, place: Point) -> (Markup, i32) {
     let shades = timeline.legend.iter().map(|(shade, it)| (Symbol::Shade(*shade), it.label));
     let letters = timeline.letters.iter().map(|(letter, it)| (Symbol::Letter(*letter), it.label));
+    // Other numbers need their label, but a stock of 0 ends a purchase, and so has a symbol.
+    let letters = letters.filter(|(it, _)| *it != Symbol::Letter(SOLD_OUT));
+    let letters = letters.chain([(Symbol::Letter(SOLD_OUT), "sold out")]);
     let entries = shades.chain(letters).filter(|(symbol, _)| unexplained.contains(symbol));
     let entries = entries.map(|(symbol, text)| (Some(symbol), text.to_owned()));
     let all = timeline.lanes.len();

@@ -212,6 +212,7 @@ impl Killed {
             }
             timeline.lanes.insert(0, Lane::new(KILLED_BUYER, Vec::new(), Vec::new()));
         }
+        timeline.lanes.sort_by_key(|lane| lane.name == NEXT_BUYER);
         // The kill may come before all events: under `queue`, the holder died while it waited, and
         // was served later.
         timeline.from_ns = timeline.from_ns.min(killed_ns);

@@ -7,7 +7,7 @@ use nix::sys::signal::Signal;
 use serde_json::json;
 use tokio::time::{self, Duration};
 
-use super::{FIRST, RETRY_DELAY, SLACK, Trial, mark, mark_wait};
+use super::{FIRST, RETRY_DELAY, SLACK, Trial, mark};
 use crate::{
     AGAIN, FinalState, ScenarioError, StallMonitor,
     harness::{
@@ -179,8 +179,6 @@ impl Observed {
         ];
         if third.lock_acquired {
             timeline.legend.push((Shade::Overlap, Meaning::label("concurrent holders")));
-        } else {
-            mark_wait(&mut timeline, THIRD, third);
         }
         mark(&mut timeline, FIRST, self.stopped_ns, ('S', Meaning::PAUSED));
         mark(&mut timeline, FIRST, self.resumed_ns, ('C', Meaning::RESUMES));

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use nix::sys::signal::Signal;
 use serde_json::json;
 
-use super::{FIRST, RETRY_DELAY, SLACK, Trial, mark, mark_wait};
+use super::{FIRST, RETRY_DELAY, SLACK, Trial, mark};
 use crate::{
     FinalState, ScenarioError,
     harness::{
@@ -134,6 +134,6 @@ fn picture(
     if let Some(at_ns) = expires_ns.filter(|it| *it > killed_ns) {
         mark(&mut timeline, FIRST, at_ns, (EXPIRY, Meaning::EXPIRY));
     }
-    mark_wait(&mut timeline, NEXT, next);
+    mark(&mut timeline, NEXT, next.began_ns, ('.', Meaning::WAITING));
     Picture::Timeline(timeline)
 }

@@ -1,4 +1,4 @@
-//! Explains the purchases that misused their lock, so that the lock service is not blamed.
+//! Explains the purchases that misused or skipped their lock, so that the lock service is not blamed.
 
 use std::collections::BTreeMap;
 
@@ -6,7 +6,7 @@ use crate::{
     audit::findings::{Findings, describe_order},
     history::{
         lease::HeldLease,
-        trace::{ConfirmedSale, Trace, Traces},
+        trace::{ConfirmedSale, Origin, Trace, Traces},
     },
     mistake::Mistake,
 };
@@ -21,24 +21,37 @@ pub(super) fn report(traces: &Traces<'_>, findings: &mut Findings) {
         }
     }
     let lines = by_mistake.iter().map(|(mistake, leases)| {
-        let order = describe_order(leases[0].origin);
-        let others = match leases.len() - 1 {
-            0 => String::new(),
-            others => format!(" and {others} more"),
-        };
+        let orders = describe_orders(leases[0].origin, leases.len());
         let name = mistake.name();
         let description = mistake.description();
-        format!("{order}{others} ran with mistake={name}. Such a purchase {description}")
+        format!("{orders} ran with mistake={name}. Such a purchase {description}")
     });
     findings.add("misused lock", lines);
+    let skipping = traces.iter().filter(|trace| trace.skips_row_lock).filter_map(Trace::invoked);
+    let skipping = Vec::from_iter(skipping);
+    let line = skipping.first().map(|(invoked, _)| {
+        let orders = describe_orders(invoked.origin, skipping.len());
+        format!("{orders} ran with fault=skip@lock-row. Such a purchase reads without FOR UPDATE")
+    });
+    findings.add("skipped row lock", line);
 }
 
-/// Why a sale with a mistake used a stale read, by the order of its events.
+/// The first of `count` orders, and the number of the others.
+fn describe_orders(first: Origin<'_>, count: usize) -> String {
+    match count - 1 {
+        0 => describe_order(first),
+        others => format!("{} and {others} more", describe_order(first)),
+    }
+}
+
+/// Why a sale with a mistake or without its row lock used a stale read, by the order of its events.
 pub(super) fn stale_read_cause(
     trace: &Trace<'_>,
     sale: &ConfirmedSale<'_>,
 ) -> Option<&'static str> {
-    trace.leases().find_map(|lease| lease.mistake())?;
+    if trace.leases().all(|lease| lease.mistake().is_none()) {
+        return trace.skips_row_lock.then_some("It read without FOR UPDATE");
+    }
     let read_ns = sale.read?.at_ns;
     // A cart may have released leases before it read, to try again.
     let lease = trace.leases().filter(|it| it.exclusive && it.believed_until() >= read_ns).last();

@@ -31,6 +31,7 @@ pub fn record(order_id: &str, server: &str, events: &[Event]) -> Record {
         run_id: None,
         retry: None,
         mistake: None,
+        skips_row_lock: false,
         contended: None,
         events: events.to_vec(),
     }

@@ -30,7 +30,8 @@ use crate::{
     strategy::{StrategyId, server::Store},
 };
 use locklab_locks::{
-    lease::suspension::Suspension, metrics::Registry, token::OwnerToken, wait::RetryPolicy,
+    lease::suspension::Suspension, metrics::Registry, step::Step, token::OwnerToken,
+    wait::RetryPolicy,
 };
 
 /// How many records may wait to be sent to one store.
@@ -122,6 +123,7 @@ impl Recorder {
         (recorder.store, recorder.releases_on_drop) = (order.store(), true);
         recorder.retry = Some(order.patience.policy).filter(|it| *it != RetryPolicy::None);
         recorder.mistake = order.mistake;
+        recorder.skips_row_lock = order.faults.skips(Step::LockRow);
         for (index, item) in order.items.iter().enumerate() {
             recorder.note(index, EventKind::Invoke { quantity: item.quantity });
         }
@@ -154,6 +156,7 @@ impl Recorder {
             run_id,
             retry: None,
             mistake: None,
+            skips_row_lock: false,
             contended: None,
             store: strategy.definition().store,
             item_logs,
@@ -230,6 +233,7 @@ pub struct OrderRecorder {
     run_id: Option<RunId>,
     retry: Option<RetryPolicy>,
     mistake: Option<Mistake>,
+    skips_row_lock: bool,
     contended: Option<bool>,
     store: Store,
     /// One for each item; none if nothing is recorded.
@@ -336,6 +340,7 @@ impl OrderRecorder {
                 run_id: self.run_id.clone(),
                 retry: self.retry,
                 mistake: self.mistake,
+                skips_row_lock: self.skips_row_lock,
                 contended: self.contended,
                 events: std::mem::take(&mut item_log.events),
             };
@@ -362,7 +367,6 @@ impl Drop for OrderRecorder {
 
 #[cfg(test)]
 mod tests {
-    use locklab_locks::step::Step;
     use tokio::time::Duration;
 
     use super::*;

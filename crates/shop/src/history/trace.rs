@@ -5,7 +5,7 @@
 //! events that one server recorded, in time order. Timestamps cannot order the events of different
 //! lanes.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{
     history::{Event, EventKind, Record, store_clock::StoreClock},
@@ -36,6 +36,8 @@ pub struct TracedEvent<'a> {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Trace<'a> {
     pub order_id: &'a str,
+    /// Whether a fault made the order read its rows without `FOR UPDATE`.
+    pub skips_row_lock: bool,
     /// Every event once, lane after lane.
     events: Vec<TracedEvent<'a>>,
 }
@@ -93,10 +95,12 @@ impl<'a> Traces<'a> {
                 *first = event.began_ns().min(*first);
             }
         }
+        let skipping = history.iter().filter(|record| record.skips_row_lock);
+        let skipping = BTreeSet::from_iter(skipping.map(|record| record.order_id.as_str()));
         let orders = orders.into_iter().map(|(order_id, mut events)| {
             events.sort_unstable_by_key(|it| (it.origin.clock, it.origin.server, it.event));
             events.dedup_by_key(|it| (it.origin, it.event));
-            Trace { order_id, events }
+            Trace { order_id, skips_row_lock: skipping.contains(order_id), events }
         });
         Self { orders: orders.collect(), clock_origins }
     }

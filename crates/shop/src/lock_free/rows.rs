@@ -131,9 +131,14 @@ impl Rows {
         let since_ns = attempts.lock().recorder.now();
         let wait_started = Instant::now();
         let waiting = observer.map(WaitObserver::wait).unwrap_or_default();
+        // Row by row, because a transaction that is rolled back has held its first rows too.
+        let record = |item, row: &ProductRow| {
+            let snapshot = StockSnapshot { stock: row.stock, sold: row.sold };
+            attempts.lock().record_read(item, &row.generation, snapshot, since_ns);
+        };
         let read = async {
             let permit = self.admit(order, until, read_mode).await?;
-            Ok((permit, self.read(order, until, read_mode, observer).await?))
+            Ok((permit, self.read(order, until, read_mode, observer, record).await?))
         };
         let read = read.instrument(span::read());
         let read = order.patience.gone.run_until_cancelled(read).await;
@@ -192,12 +197,15 @@ impl Rows {
         until: Instant,
         read_mode: ReadMode,
         observer: Option<&WaitObserver<'_>>,
+        record: impl Fn(usize, &ProductRow),
     ) -> Result<(Option<Transaction>, Vec<Option<ProductRow>>), BackendError> {
         let mut rows = Vec::with_capacity(order.items.len());
         if self.reading == ReadMode::Plain {
             let mut session = self.client.session_unless_exhausted(until).await?;
-            for item in &order.items {
-                rows.push(look(&mut session, &item.product).await?);
+            for (index, item) in order.items.iter().enumerate() {
+                rows.push(
+                    look(&mut session, &item.product).await?.inspect(|row| record(index, row)),
+                );
             }
             return Ok((None, rows));
         }
@@ -210,7 +218,8 @@ impl Rows {
                 // Drops the transaction without a rollback: a crash closes the connection.
                 order.faults.inject(Step::LockRow).await?;
             }
-            match transaction.read(&item.product, read_mode).await {
+            let row = transaction.read(&item.product, read_mode).await;
+            match row.map(|row| row.inspect(|row| record(index, row))) {
                 // The reset waits for this row, so it must not wait for the others as well.
                 Ok(Some(row)) if row.generation.is_closed() => {
                     rows.push(Some(row));
@@ -240,10 +249,6 @@ impl Rows {
             Some(item) => Err(WriteOutcome::Absent { item }),
             None => {
                 let rows: Vec<ProductRow> = rows.into_iter().flatten().collect();
-                for (item, row) in rows.iter().enumerate() {
-                    let snapshot = StockSnapshot { stock: row.stock, sold: row.sold };
-                    attempts.lock().record_read(item, &row.generation, snapshot, since_ns);
-                }
                 check(order, &rows).map(|()| rows)
             }
         };

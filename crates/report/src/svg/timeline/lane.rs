@@ -14,7 +14,7 @@ use super::{
 };
 use crate::{
     svg::shapes::{FAINT, Font, INK, PLAIN, SIZE, fit, line, text, width},
-    timeline::{EXPIRY, Lane, Mark, PAUSED, RESUMED, SOLD, Shade, WAITING, duration},
+    timeline::{EXPIRY, Lane, Mark, PAUSED, RESUMED, SOLD, SOLD_OUT, Shade, WAITING, duration},
 };
 
 /// The minimum width of a bar, so that a short span is still visible, in pixels.
@@ -207,9 +207,12 @@ fn events(
     });
     let has_labels = layout.has_labels && marks.len() <= LABELS_MAX;
     let mut drawn = Vec::new();
-    for (mark, x, symbol) in placed {
+    for (mark, x, mut symbol) in placed {
         let label = if has_labels { label(layout, mark.letter, x, labels) } else { None };
-        if label.is_none() && !mark.letter.is_ascii_digit() {
+        if label.is_none() && mark.letter == SOLD_OUT {
+            symbol = mark::symbol(SOLD_OUT, (x, middle));
+        }
+        if label.is_none() && !matches!(mark.letter, '1'..='9') {
             unexplained.insert(Symbol::Letter(mark.letter));
         }
         drawn.push(html! {
@@ -220,7 +223,7 @@ fn events(
 }
 
 fn label(layout: &Layout<'_>, letter: char, x: i32, labels: &mut Labels) -> Option<Markup> {
-    if letter == '0' {
+    if letter == SOLD_OUT {
         return labels.place("sold out", &LABEL, x, &[Right, AboveRight, AboveLeft, Left]);
     }
     if letter.is_ascii_digit() {
