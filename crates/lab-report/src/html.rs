@@ -57,6 +57,12 @@ pub fn race_summary(results: &LabReport) -> Markup {
     }
 }
 
+/// The verdicts of [`race_summary`] as plain sentences, for screen readers.
+#[must_use]
+pub fn race_verdicts(results: &LabReport) -> String {
+    race::verdicts(results, &partition(results).0)
+}
+
 /// Renders the numbers and evidence of a race, folded, for a served page.
 #[must_use]
 pub fn race_details(results: &LabReport) -> Markup {

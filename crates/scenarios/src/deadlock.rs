@@ -98,8 +98,8 @@ pub async fn run(context: &RunContext, args: &DeadlockArgs) -> Result<LabReport,
             for number in 1..=args.run.runs {
                 progress.set_message(format!("Locking {order} with `{name}`, run {number}"));
                 let seed = seed.wrapping_add(u64::from(number) - 1);
-                let run = run_cycle(harness, args, (lock, number), seed, &mut part);
-                let Some(run) = harness.until_stopped(run).await else { break };
+                let run = run_cycle(harness, args, (lock, number), seed, &mut part).await;
+                let Some(run) = run.transpose() else { break };
                 runs.extend(part.known(run));
             }
             let entries = runs.iter().flat_map(|run: &Run| &run.entries);
@@ -110,9 +110,7 @@ pub async fn run(context: &RunContext, args: &DeadlockArgs) -> Result<LabReport,
             });
             let lesson = match DeadlockBreaker::of(lock) {
                 DeadlockBreaker::Lease if !args.mitigate => "deadlocked, and finished after {}",
-                DeadlockBreaker::Database if !args.mitigate => {
-                    "no lasting deadlock, finished in {}"
-                }
+                DeadlockBreaker::Database if !args.mitigate => "deadlock detected, finished in {}",
                 _ => "no deadlock, finished in {}",
             };
             part.waited(
@@ -126,29 +124,33 @@ pub async fn run(context: &RunContext, args: &DeadlockArgs) -> Result<LabReport,
         .await
 }
 
+/// `None`: the scenario was stopped before a race had finished.
 async fn run_cycle(
     harness: &Harness,
     args: &DeadlockArgs,
     (lock, number): (StrategyId, u32),
     seed: u64,
     part: &mut Part,
-) -> Result<Run, ScenarioError> {
+) -> Result<Option<Run>, ScenarioError> {
     // A lease that expires during the pause is gone before all processes request their second lock.
     let is_hopeless = lock.definition().expected == Expected::ExactWithinTtl && args.ttl <= PAUSE;
-    let mut races = 1;
-    let (entries, all, schedule) = loop {
+    let mut last = None;
+    for races in 1..=RACES_MAX {
+        harness.announce_race(lock, races);
         let monitor = StallMonitor::start();
-        let (entries, all) = run_buyers(harness, args, lock, seed).await?;
+        let raced = harness.until_stopped(run_buyers(harness, args, lock, seed)).await;
+        let Some((entries, all)) = raced.transpose()? else { break };
         let conditions = json!({
             "run": number, "race": races, "lock": lock.name(), "sorted": args.mitigate,
         });
         all.iter().for_each(|final_state| final_state.show(part, &conditions));
         let is_conclusive = inconclusive_reason(args, lock, &entries, is_cycle(&all)).is_none();
-        if args.mitigate || is_hopeless || is_conclusive || races == RACES_MAX {
-            break (entries, all, monitor.schedule(margin(args, lock)));
+        last = Some((races, entries, all, monitor.schedule(margin(args, lock))));
+        if args.mitigate || is_hopeless || is_conclusive {
+            break;
         }
-        races += 1;
-    };
+    }
+    let Some((races, entries, all, schedule)) = last else { return Ok(None) };
     if number == 1 {
         for (index, final_state) in all.iter().enumerate() {
             part.pictures.extend(final_state.timeline(buyer_names(&entries)).map(
@@ -179,7 +181,7 @@ async fn run_cycle(
     }
     let audits: Vec<Value> = all.iter().map(FinalState::audit).collect();
     let run = Run::new(lock.name(), &tally, json!({ "ok": is_ok, "products": audits }), entries);
-    Ok(Run { run: number, races, processes: args.processes, retry: "fixed", ..run })
+    Ok(Some(Run { run: number, races, processes: args.processes, retry: "fixed", ..run }))
 }
 
 /// The numbers of several products, added up.

@@ -166,6 +166,17 @@ impl Harness {
         Ok(())
     }
 
+    /// Says on a race's web page that the race is being repeated, unless it is the first.
+    pub fn announce_race(&self, lock: StrategyId, number: u32) {
+        if let Some(progress_handle) = self.progress_handle.as_ref().filter(|_| number > 1) {
+            progress_handle.lock().what = format!(
+                "The race with `{}` was inconclusive. Starting attempt {number} of at most {}",
+                lock.name(),
+                race::RACES_MAX
+            );
+        }
+    }
+
     /// Waits for `future`. `None` if the user stops the scenario before.
     pub async fn until_stopped<T>(&self, future: impl Future<Output = T>) -> Option<T> {
         self.config.stop.run_until_cancelled(future).await

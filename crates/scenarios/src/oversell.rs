@@ -153,7 +153,7 @@ async fn sell(
         let mut names = BuyerNames::new();
         let mut drawn = None;
         let mut contended = 0;
-        let raced = run_until_conclusive(&race, guarantee, async |races| {
+        let raced = run_until_conclusive(harness, &race, guarantee, async |races| {
             let (purchases, final_state) = race.run(harness, seed, faults.as_slice()).await?;
             let is_contended = args.skip_row_lock || race.is_contended(&purchases);
             let entries = purchases.entries;
@@ -166,7 +166,7 @@ async fn sell(
             final_state.show(&mut part, conditions);
             Ok((entries, is_contended, final_state))
         });
-        let Some(raced) = harness.until_stopped(raced).await else { break };
+        let Some(raced) = raced.await else { break };
         let Some((races, entries, is_contended, final_state)) = part.known(raced) else { continue };
         if !args.run.report.quiet && !args.run.report.json {
             print_entries(&entries, &names);

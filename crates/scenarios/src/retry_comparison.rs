@@ -68,12 +68,12 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<LabReport, Scenari
                 bar.set_message(format!("Measuring retry={}, run {number}", policy.name()));
                 let seed = seed.wrapping_add(u64::from(number) - 1);
                 let race = race(args, lock, policy);
-                let result = run_until_conclusive(&race, Guarantee::Exact, async |_| {
+                let result = run_until_conclusive(&harness, &race, Guarantee::Exact, async |_| {
                     let (purchases, final_state) = race.run(&harness, seed, &[]).await?;
                     let is_contended = race.is_contended(&purchases);
                     Ok((purchases.entries, is_contended, final_state))
                 });
-                let result = harness.until_stopped(settings.record(result)).await;
+                let result = settings.record(result).await;
                 let Some(result) = result else { break };
                 bar.tick();
                 let Some((races, entries, is_contended, final_state)) = part.known(result) else {

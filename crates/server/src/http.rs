@@ -68,6 +68,7 @@ fn routes() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(races::routes::races, races::routes::race))
         .routes(compressed(routes!(races::routes::race_by_id)))
         .routes(routes!(races::routes::race_events))
+        .routes(routes!(races::routes::cancel_race))
         .routes(compressed(routes!(races::routes::race_page)))
         .routes(compressed(routes!(races::routes::race_json)))
         .routes(compressed(routes!(ui::assets::asset)))

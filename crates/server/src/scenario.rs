@@ -51,14 +51,28 @@ async fn run_race(
     race: &Race,
     stop: &CancellationToken,
 ) -> Result<LabReport, ScenarioError> {
-    let run_on_lab =
-        |command| locklab_scenarios::run_on_lab(&lab.inner, config, command, &race.watched, stop);
+    let run_on_lab = |command| {
+        locklab_scenarios::run_on_lab(
+            &lab.inner,
+            config,
+            command,
+            &race.watched,
+            [stop, &race.cancel],
+        )
+    };
     let mut joined = run_on_lab(&race.commands[0]).await?;
     for command in &race.commands[1..] {
         if joined.is_partial {
             break;
         }
-        joined.append(run_on_lab(command).await?);
+        match run_on_lab(command).await {
+            Ok(later) => joined.append(later),
+            // The earlier commands keep their results.
+            Err(error) => {
+                joined.is_partial = true;
+                joined.report.answer = Some(format!("The results are partial: {error}."));
+            }
+        }
     }
     Ok(joined)
 }

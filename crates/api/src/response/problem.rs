@@ -80,7 +80,7 @@ pub struct Problem {
     /// The name of the invalid parameter.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
-    parameter: Option<String>,
+    pub parameter: Option<String>,
     /// The valid values, parameters or routes.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]

@@ -13,7 +13,7 @@ use self::commands::Protocol;
 use crate::{LabReport, Run, strategy_names::sentence};
 use locklab_locks::wait::RetryPolicy;
 use locklab_report::{
-    CheckResult, LockOutcome, Part, Picture, Report, Timeline, counted,
+    Check, CheckResult, LockOutcome, Part, Picture, Report, Timeline, counted,
     html::{PHONE_WIDTH, colour, player, prose, section},
     narrow,
     sentence::capitalized,
@@ -66,6 +66,12 @@ pub fn summary(results: &LabReport, parts: &[&Part], view: View) -> Markup {
             @if view != View::Preview { (player("all timelines")) }
         }
     }
+}
+
+/// The verdict of each of these parts, as sentences that each begin with a space.
+pub fn verdicts(results: &LabReport, parts: &[&Part]) -> String {
+    let all = StrategyRace::all(results, parts);
+    all.iter().fold(String::new(), |text, it| format!("{text} {}: {}.", it.title(), it.verdict().1))
 }
 
 /// Renders the details of these parts, and the `others` parts. A file unfolds them if only they
@@ -126,13 +132,30 @@ impl<'a> StrategyRace<'a> {
 
     /// `None` if nothing was sold, or the race could not be measured.
     fn outcome(&self) -> Option<LockOutcome> {
-        self.part.locks.values().copied().max()
+        // A deadlock is a result, even if it lasted until every buyer had given up.
+        let deadlock = self.is_deadlocked().then_some(LockOutcome::NoOversell);
+        self.part.locks.values().copied().max().or(deadlock)
     }
 
     /// How many buyers gave up while there was still stock.
     fn gave_up(&self) -> u64 {
         let run = self.run.filter(|run| run.sold < run.initial_stock);
-        run.map_or(0, |run| run.count(Outcome::Busy) as u64)
+        run.map_or(0, |run| (run.count(Outcome::Busy) + run.count(Outcome::Conflict)) as u64)
+    }
+
+    /// The worst check that did not pass. A good outcome then proves nothing.
+    fn unmet_check(&self) -> Option<&Check> {
+        let unmet = self.part.checks.iter().filter(|check| check.result != CheckResult::Passed);
+        unmet.rev().max_by_key(|check| check.result)
+    }
+
+    /// Whether a check with this claim has passed.
+    fn has_shown(&self, claim: &str) -> bool {
+        self.part.checks.iter().any(|it| it.claim.id == claim && it.result == CheckResult::Passed)
+    }
+
+    fn is_deadlocked(&self) -> bool {
+        self.has_shown("deadlocked") || self.has_shown("deadlock-detected")
     }
 
     /// Whether the scenario recorded this condition as true.
@@ -235,19 +258,31 @@ impl<'a> StrategyRace<'a> {
             return ("not-passed", "Not measured".to_owned());
         };
         let oversold = self.run.map_or(0, |run| run.units_oversold);
-        match (self.wait(), self.gave_up()) {
-            _ if oversold > 0 => ("wrong", format!("Oversold by {oversold}")),
-            (Some((wait, is_long)), _) if outcome.is_right() => {
-                (if is_long { "not-passed" } else { "right" }, capitalized(&wait))
+        if oversold > 0 {
+            return ("wrong", format!("Oversold by {oversold}"));
+        }
+        if !outcome.is_right() {
+            return (colour(outcome), capitalized(outcome.words()));
+        }
+        let is_unsafe = !self.strategy.definition().is_safe_on_many();
+        let (is_good, verdict) = match (self.unmet_check(), self.wait(), self.gave_up()) {
+            (Some(Check { result: CheckResult::Failed, .. }), ..) => {
+                (false, "Unexpected result".to_owned())
             }
-            (_, buyers @ 1..) if outcome.is_right() => {
-                ("not-passed", format!("{} gave up", counted(buyers, "buyer", "buyers")))
+            (Some(_), ..) => (false, "Inconclusive".to_owned()),
+            (_, Some((wait, is_long)), _) => {
+                (!is_long && !self.is_deadlocked(), capitalized(&wait))
             }
+            (.., buyers @ 1..) => {
+                (false, format!("{} gave up", counted(buyers, "buyer", "buyers")))
+            }
+            _ if is_unsafe => (false, "No oversell, but unsafe".to_owned()),
             _ => {
                 let retries = self.retries().filter(|_| outcome == LockOutcome::NoOversell);
-                (colour(outcome), retries.unwrap_or_else(|| capitalized(outcome.words())))
+                (true, retries.unwrap_or_else(|| capitalized(outcome.words())))
             }
-        }
+        };
+        (if is_good && !is_unsafe { colour(outcome) } else { "not-passed" }, verdict)
     }
 
     /// The retries of all buyers and the total time, if the race compares retry policies.
@@ -269,17 +304,20 @@ impl<'a> StrategyRace<'a> {
     }
 
     fn why(&self) -> String {
-        match self.outcome() {
-            Some(outcome) => match mistake_of(self.part) {
-                Some(mistake) => explanation::of_mistake(self, mistake, outcome),
-                None => explanation::of(self, outcome).to_owned(),
-            },
-            None if self.is_stuck() => explanation::stuck(self).to_owned(),
-            None => {
-                let failed =
-                    self.part.checks.iter().find(|check| check.result != CheckResult::Passed);
-                failed.map_or_else(|| "Nothing was sold.".to_owned(), |it| sentence(&it.seen))
+        let unmet = self.unmet_check().map(|check| sentence(&check.seen));
+        let Some(outcome) = self.outcome() else {
+            let stuck = self.is_stuck().then(|| explanation::stuck(self).to_owned());
+            return stuck.or(unmet).unwrap_or_else(|| "Nothing was sold.".to_owned());
+        };
+        let definition = self.strategy.definition();
+        match (mistake_of(self.part), unmet) {
+            (Some(mistake), _) => explanation::of_mistake(self, mistake, outcome),
+            (_, Some(unmet)) if outcome.is_right() => unmet,
+            _ if outcome.is_right() && !definition.is_safe_on_many() => {
+                let shown = explanation::of(self, outcome);
+                format!("{shown} This race does not expose the flaw. {}", definition.fails)
             }
+            _ => explanation::of(self, outcome).to_owned(),
         }
     }
 

@@ -65,7 +65,7 @@ pub async fn run_ttl_edge(
     let mut runs = Vec::new();
     for number in 1..=args.run.runs {
         // The two processes are not synchronized, so a race may lack the overlap.
-        let result = run_until_conclusive(&race, guarantee, async |races| {
+        let result = run_until_conclusive(harness, &race, guarantee, async |races| {
             let (entries, final_state) = run_buyers(harness, &race).await?;
             let name = lock.name();
             let buyers = names(&entries);
@@ -75,7 +75,7 @@ pub async fn run_ttl_edge(
             // The second buyer starts while the first has the lock.
             Ok((entries, true, final_state))
         });
-        let Some(result) = harness.until_stopped(result).await else { break };
+        let Some(result) = result.await else { break };
         let Some((races, entries, _, final_state)) = part.known(result) else { continue };
         tested.note(lock, final_state.verdict.tested);
         if runs.is_empty() {

@@ -1,7 +1,7 @@
 //! The expected result of a race, and the check of the actual result against it.
 
 use super::race::{RACES_MAX, Race};
-use crate::{FinalState, ScenarioError};
+use crate::{FinalState, Harness, ScenarioError};
 use locklab_lab_report::{Run, RunEntry};
 use locklab_locks::wait::RetryPolicy;
 use locklab_report::{Check, CheckResult, Claim, LockOutcome, Part, counted};
@@ -60,11 +60,11 @@ impl Guarantee {
     }
 
     /// Whether a race is conclusive. It is not if nothing was sold, as after a split Redlock vote,
-    /// or if an expected oversell did not occur.
+    /// or if an expected race condition did not occur.
     pub fn is_conclusive(self, tally: &Tally) -> bool {
         match self {
             Self::Exact | Self::ExactWithinTtl => tally.sold > 0,
-            Self::Oversell => tally.oversold() > 0,
+            Self::Oversell => tally.oversold() > 0 || tally.lost_updates() > 0,
         }
     }
 
@@ -89,26 +89,34 @@ fn survives(strategy: &Definition, mistake: Mistake) -> bool {
 
 /// Calls `run` with the race number until a race is conclusive, at most [`RACES_MAX`] times. It
 /// returns the purchases, whether they contended, and the final state. This function returns the
-/// number of races, and the results of the last.
+/// number of races, and the results of the last that finished. `None`: the scenario was stopped
+/// before any had.
 pub async fn run_until_conclusive(
+    harness: &Harness,
     race: &Race,
     guarantee: Guarantee,
     mut run: impl AsyncFnMut(u32) -> Result<(Vec<RunEntry>, bool, FinalState), ScenarioError>,
-) -> Result<(u32, Vec<RunEntry>, bool, FinalState), ScenarioError> {
-    let mut races = 1;
-    loop {
-        let (entries, is_contended, final_state) = run(races).await?;
+) -> Option<Result<(u32, Vec<RunEntry>, bool, FinalState), ScenarioError>> {
+    let mut last = None;
+    for races in 1..=RACES_MAX {
+        harness.announce_race(race.lock, races);
+        let (entries, is_contended, final_state) = match harness.until_stopped(run(races)).await {
+            Some(Ok(raced)) => raced,
+            Some(Err(error)) => return Some(Err(error)),
+            None => break,
+        };
         let lacks_contention =
             !is_contended && final_state.verdict.ok && race.no_contention_reason().is_none();
         // Another race must not hide an inconsistency.
         let is_conclusive = race.has_stock_for_all()
             || guarantee.is_conclusive(&final_state.tally)
             || final_state.outcome() == Some(LockOutcome::Inconsistent);
-        if is_conclusive && !lacks_contention || races == RACES_MAX {
-            return Ok((races, entries, is_contended, final_state));
+        last = Some(Ok((races, entries, is_contended, final_state)));
+        if is_conclusive && !lacks_contention {
+            break;
         }
-        races += 1;
     }
+    last
 }
 
 /// Withdraws the pass that [`judge`] gave, if a broken lock would have passed too.
@@ -253,6 +261,15 @@ pub fn judge(part: &mut Part, guarantee: Guarantee, race: &Race, runs: &[Run]) {
         // For a safe strategy, `--expect=oversell` is an assertion of the user, which has failed.
         Guarantee::Oversell if all_are_exact && Guarantee::listed(race) == Guarantee::Oversell => {
             part.unknown(claim, format!("{observed}. {NO_RACE}"));
+        }
+        // Buyers gave up before they had bought the units that were put back.
+        Guarantee::Oversell
+            if Guarantee::listed(race) == Guarantee::Oversell
+                && runs.iter().all(|run| !run.oversold)
+                && runs.iter().any(|run| run.lost_updates > 0 && !is_exact(run)) =>
+        {
+            let expected = "a sale is overwritten, and the audit detects the lost update";
+            part.check(Claim::new("lost-update-detected", expected), observed, true);
         }
         Guarantee::Oversell => part.check(claim, observed, any_is_detected),
     }
@@ -434,6 +451,17 @@ mod tests {
         let result = |run| result(Guarantee::Oversell, &unlocked, &[run]);
         assert_eq!(result(run(1, true)), CheckResult::Inconclusive);
         assert_eq!(result(run(2, true)), CheckResult::Failed, "the audit missed it");
+    }
+
+    #[test]
+    fn a_lost_update_is_a_result() {
+        let tally = Tally { initial: 3, stock: 2, sold: 2 };
+        assert!(Guarantee::Oversell.is_conclusive(&tally));
+        let unlocked = Race { lock: StrategyId::None, ..race() };
+        for (ok, expected) in [(false, CheckResult::Passed), (true, CheckResult::Inconclusive)] {
+            let run = Run::new("none", &tally, json!({ "ok": ok }), Vec::new());
+            assert_eq!(result(Guarantee::Oversell, &unlocked, &[run]), expected);
+        }
     }
 
     #[test]

@@ -18,8 +18,8 @@ const RACE_TIMEOUT: Duration = Duration::from_secs(60);
 /// How long a stopped race may take to write its report.
 const REPORT_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// Runs a command line's scenario in an open lab. If it takes too long, it is stopped, and the
-/// report shows what was found until then.
+/// Runs a command line's scenario in an open lab. If it takes too long, or the user or a shutdown
+/// cancels it, the report shows what was found until then.
 ///
 /// # Errors
 /// The command line is not valid, or the scenario could not run.
@@ -31,13 +31,14 @@ pub fn run_on_lab<'a>(
     config: &'a Config,
     command: &'a [String],
     watched: &'a ProgressHandle,
-    shutdown: &'a CancellationToken,
+    [shutdown, cancel]: [&'a CancellationToken; 2],
 ) -> LocalBoxFuture<'a, Result<LabReport, ScenarioError>> {
     Box::pin(async move {
         let scenario = Scenario::parse(&[command, &["--quiet".to_owned()]].concat())?;
-        let reason = || match shutdown.is_cancelled() {
-            true => "the server is shutting down".to_owned(),
-            false => format!("races are limited to {} s", RACE_TIMEOUT.as_secs()),
+        let reason = || match (shutdown.is_cancelled(), cancel.is_cancelled()) {
+            (true, _) => "the server is shutting down".to_owned(),
+            (_, true) => "it was cancelled".to_owned(),
+            _ => format!("races are limited to {} s", RACE_TIMEOUT.as_secs()),
         };
         let mut config = config.clone();
         let stop = shutdown.child_token();
@@ -46,7 +47,7 @@ pub fn run_on_lab<'a>(
         let run = run_scenario(&context, &scenario);
         tokio::pin!(run);
         let timed_out = async {
-            time::timeout(RACE_TIMEOUT, stop.cancelled()).await.ok();
+            time::timeout(RACE_TIMEOUT, cancel.run_until_cancelled(stop.cancelled())).await.ok();
             stop.cancel();
             time::sleep(REPORT_TIMEOUT).await;
         };
@@ -60,7 +61,7 @@ pub fn run_on_lab<'a>(
         if stop.is_cancelled() {
             results.is_partial = true;
             results.report.answer = Some(format!(
-                "The race was stopped because {}. The results are partial.",
+                "The race was stopped because {}. Only the runs that had finished have results.",
                 reason()
             ));
         }

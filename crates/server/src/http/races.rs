@@ -15,6 +15,7 @@ use tokio::{
     sync::{mpsc, watch},
     task,
 };
+use tokio_util::sync::CancellationToken;
 
 use self::{example::Example, params::RaceRequest};
 use locklab_api::response::problem::Problem;
@@ -119,6 +120,8 @@ pub struct Race {
     /// The command lines that run this race, without the name of the program.
     pub commands: Vec<Vec<String>>,
     pub watched: ProgressHandle,
+    /// Stops the race. Its finished runs keep their results.
+    pub cancel: CancellationToken,
     shown: watch::Sender<RaceState>,
 }
 
@@ -137,6 +140,7 @@ impl Race {
             wanted: request,
             began: provenance::now(),
             watched: ProgressHandle::default(),
+            cancel: CancellationToken::new(),
             shown: watch::Sender::default(),
         }
     }
@@ -196,10 +200,7 @@ impl RaceResult {
         let files = report.and_then(|results| {
             let json = serde_json::to_vec_pretty(&results).map_err(|error| error.to_string())?;
             let files = ReportFiles { page: html::page(&results).into(), json: json.into() };
-            let outcomes = results.report.locks().into_iter();
-            let outcomes = outcomes
-                .map(|(outcome, names)| format!(" {}: {}.", names.join(", "), outcome.words()));
-            let told = format!("The race has ended.{}", outcomes.collect::<String>());
+            let told = format!("The race has ended.{}", html::race_verdicts(&results));
             let shown = html::race_summary(&results).into_string();
             let details = html::race_details(&results).into_string();
             Ok(Self { shown, details, told, report: Ok(files) })

@@ -30,14 +30,11 @@ pub fn of(raced: &StrategyRace<'_>, outcome: LockOutcome) -> &'static str {
         _ if raced.report.scenario == "pitfalls" && raced.part.is_met() => Some(pitfall(raced)),
         _ if !EXPLAINED.contains(&raced.report.scenario) => None,
         LockOutcome::Oversold | LockOutcome::LostUpdates => failure(raced),
+        _ if outcome.is_right() && raced.is_deadlocked() => Some(deadlock(raced)),
         LockOutcome::StaleWriteRejected if raced.strategy.definition().has_fencing_token() => Some(
             "One buyer's lock expired, and the next buyer got a higher fencing token. The late \
              write had the older token, so it was rejected.",
         ),
-        // These scenarios stage an order of events, which only their checks confirm.
-        LockOutcome::NoOversell if raced.report.scenario != "oversell" && !raced.part.is_met() => {
-            None
-        }
         LockOutcome::NoOversell => retry_policy(raced).or_else(|| Some(success(raced))),
         LockOutcome::StaleWriteRejected | LockOutcome::Inconsistent => None,
     };
@@ -113,6 +110,20 @@ fn failure(raced: &StrategyRace<'_>) -> Option<&'static str> {
     })
 }
 
+fn deadlock(raced: &StrategyRace<'_>) -> &'static str {
+    if raced.has_shown("deadlock-detected") {
+        "Each buyer locked one row and waited for the other's row. The database detected the \
+         deadlock, and rolled back one transaction. To prevent that, always lock rows in the same \
+         order."
+    } else if has_mark(raced, EXPIRY) {
+        "Each buyer held one lock and waited for a second lock, until a lock expired. To prevent the \
+         deadlock, always acquire locks in the same order."
+    } else {
+        "Each buyer held one lock and waited for a second lock. No lock expired, so the deadlock \
+         lasted until a buyer gave up. To prevent it, always acquire locks in the same order."
+    }
+}
+
 fn retry_policy(raced: &StrategyRace<'_>) -> Option<&'static str> {
     match raced.compared_retry? {
         RetryPolicy::Fixed => Some(
@@ -157,10 +168,6 @@ fn success(raced: &StrategyRace<'_>) -> &'static str {
     if raced.is_sorted() && (is_shared || definition.locks_rows()) {
         return "All buyers acquired their locks in the same order, so no circular wait could form.";
     }
-    if raced.report.scenario == "deadlock" && has_mark(raced, EXPIRY) {
-        return "Each buyer held one lock and waited for a second lock, until a lock expired. To \
-            prevent the deadlock, always acquire locks in the same order.";
-    }
     let has_renewed_ttl =
         definition.renews_leases && definition.expected != Expected::ExactWhileConnected;
     if raced.report.scenario == "crash" && has_renewed_ttl && !has_mark(raced, EXPIRY) {
@@ -168,7 +175,7 @@ fn success(raced: &StrategyRace<'_>) -> &'static str {
             next buyer found the product sold out.";
     }
     if raced.gave_up() > 0 {
-        return "Some buyers gave up with the outcome `busy`, and stock was left unsold.";
+        return "Some buyers ran out of retries or of time, and stock was left unsold.";
     }
     if raced.skips_row_lock() {
         return "By chance, no sale was overwritten in this run. Without a row lock, the next run \

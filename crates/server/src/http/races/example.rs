@@ -71,7 +71,7 @@ async fn race(stop: &CancellationToken) -> Result<LabReport, String> {
         format!("It needs an embedded Redis of its own. {error}. Then restart Locklab.")
     })?;
     let lab = Arc::new(lab);
-    let report = run_on_lab(&lab, &config, &command, &ProgressHandle::default(), stop).await;
+    let report = run_on_lab(&lab, &config, &command, &ProgressHandle::default(), [stop; 2]).await;
     if let Some(lab) = Arc::into_inner(lab) {
         lab.close().await;
     }

@@ -1,6 +1,6 @@
 //! The parameters of a race, for both the parser and `/openapi.json`.
 
-use super::presets::{BUYERS_MAX, LOCKS_MAX, Lesson, STOCK_MAX};
+use super::presets::{BUYERS_MAX, LOCKS_MAX, Lesson, SECONDS_MAX, STOCK_MAX};
 use locklab_api::request::{
     param_table::Parameter,
     param_types::{BoundedDuration, BoundedInt, NamedVariant},
@@ -12,8 +12,8 @@ pub type Buyers = BoundedInt<u64, 2, { BUYERS_MAX }>;
 pub type RaceStock = BoundedInt<u64, 1, { STOCK_MAX }>;
 /// The seed of random numbers. It is short, because people type it again to repeat a race.
 pub type Seed = BoundedInt<u64, 0, { u32::MAX as u64 }>;
-/// How long work or a lease lasts in a race. The whole race may take a minute.
-pub type RaceDuration = BoundedDuration<10, true>;
+/// How long work or a lease lasts in a race.
+pub type RaceDuration = BoundedDuration<{ SECONDS_MAX }, true>;
 
 impl NamedVariant for Lesson {}
 

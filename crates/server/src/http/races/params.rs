@@ -6,7 +6,7 @@ use crate::http::races::{
     param_table::{
         BUYERS, LESSON, RACE_MISTAKE, RACE_RETRY, RACE_STOCK, RACE_STRATEGIES, RACE_TTL, SEED, WORK,
     },
-    presets::{Lesson, flag},
+    presets::{Lesson, OWN_RACE, flag},
 };
 use locklab_api::{
     request::{
@@ -84,16 +84,20 @@ impl RaceRequest {
         Ok(Self { lesson, values })
     }
 
-    /// What the race shows, and its story. The first lesson tells of its own buyers.
-    pub fn told(&self) -> (&'static str, &'static str) {
+    /// Whether this is a race of the user's own. It is the first lesson with other settings, so
+    /// that its story no longer holds.
+    pub fn is_own(&self) -> bool {
         let about = self.lesson.about();
         let is_default = |(name, value): &(&str, &str)| self.all(name).eq([*value]);
-        let is_custom = !self.all("lock").eq(about.locks.iter().copied())
-            || !about.usual.iter().all(is_default);
-        match self.lesson {
-            Lesson::NoLock if is_custom => ("Your own settings", ""),
-            _ => (about.title, about.story),
-        }
+        let is_lesson =
+            self.all("lock").eq(about.locks.iter().copied()) && about.usual.iter().all(is_default);
+        self.lesson == Lesson::NoLock && !is_lesson
+    }
+
+    /// What the race shows, and its story.
+    pub fn told(&self) -> (&'static str, &'static str) {
+        let about = self.lesson.about();
+        if self.is_own() { (OWN_RACE, "") } else { (about.title, about.story) }
     }
 
     pub fn all<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {

@@ -2,11 +2,18 @@
 
 use strum::{EnumString, IntoStaticStr, VariantArray};
 
-use locklab_shop::{registry::Definition, strategy::Family};
+use locklab_shop::{
+    registry::Definition,
+    strategy::{Expected, Family},
+};
 
 pub const BUYERS_MAX: u64 = 200;
 pub const STOCK_MAX: u64 = 1_000;
+/// The longest work and TTL. The whole race may take a minute.
+pub const SECONDS_MAX: u64 = 10;
 pub const LOCKS_MAX: usize = 4;
+/// The title of a race that is no lesson.
+pub const OWN_RACE: &str = "Your own race";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, EnumString, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
@@ -150,6 +157,16 @@ impl Lesson {
                 locks: &["postgres-row"],
                 usual: &[("buyers", "5"), ("stock", "3"), ("work", "100ms")],
             },
+        }
+    }
+
+    /// The lesson in which an unsafe baseline fails. `None` for any other strategy.
+    pub fn exposing(strategy: &Definition) -> Option<Self> {
+        match strategy.expected {
+            Expected::Oversells => Some(Self::NoLock),
+            Expected::OversellsOrSticks => Some(Self::MissingTtl),
+            Expected::ExactOnOneServer => Some(Self::TwoServers),
+            _ => None,
         }
     }
 

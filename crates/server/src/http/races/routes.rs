@@ -154,7 +154,7 @@ pub async fn race(State(app): State<Arc<App>>, request: Request<Body>) -> Respon
         // Relative, because a proxy may serve Locklab below a path.
         Ok(race) => Redirect::to(&format!("races/{}", race.id)).into_response(),
         Err(problem) if wants_html => {
-            let page = race::form::page(&app, &given, Some(&problem.rejection_message()));
+            let page = race::form::page(&app, &given, Some(&problem));
             ui::replace_body(problem.into_response(), page)
         }
         Err(problem) => problem.into_response(),
@@ -177,6 +177,32 @@ async fn start(
     race.set_progress(race::progress("", None, None).into_string());
     tokio::spawn(render_progress(Arc::clone(app), Arc::clone(&race)));
     Ok(race)
+}
+
+/// Cancels a race, unless it has ended. Its finished runs keep their results.
+#[utoipa::path(
+    post,
+    path = "/races/{id}/cancel",
+    tag = "races",
+    params(("id" = String, Path, description = "The ID of the race")),
+    responses(
+        (status = 303, description = "The race has ended. The Location header has its relative URL"),
+        (status = 404, description = "Race not found"),
+    ),
+    security((), ("admin" = []))
+)]
+pub async fn cancel_race(
+    State(app): State<Arc<App>>,
+    PathParam(id): PathParam,
+    request: Request<Body>,
+) -> Result<Redirect, Problem> {
+    let (parts, body) = request.into_parts();
+    Fields::read_as_admin(app.admin_token.as_deref(), &parts, body, &[], &mut Vec::new()).await?;
+    let race = app.races.find(&id)?;
+    race.cancel.cancel();
+    // A stopped race has a time limit for its report, and the next race can start after that.
+    race.shown.subscribe().wait_for(|state| state.ended.is_some()).await.ok();
+    Ok(Redirect::to(&format!("../{id}")))
 }
 
 /// Renders the progress of a race periodically until it ends.

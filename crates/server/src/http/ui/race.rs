@@ -15,7 +15,7 @@ use crate::http::{
     ui::{self, Page},
 };
 use locklab_report::html::prose;
-use locklab_shop::stock::ledger::Tally;
+use locklab_shop::{stock::ledger::Tally, strategy::StrategyId};
 
 /// The field for the admin token. The script remembers the token until the tab is closed.
 pub fn token() -> Markup {
@@ -71,7 +71,9 @@ fn settings(race: &Race) -> Markup {
     let number = Lesson::VARIANTS.iter().take_while(|it| **it != race.wanted.lesson).count() + 1;
     let labels = [("buyers", "buyers"), ("stock", "stock"), ("work", "work"), ("ttl", "TTL")];
     html! {
-        span.pill { "Lesson " (number) " of " (Lesson::VARIANTS.len()) }
+        @if !race.wanted.is_own() {
+            span.pill { "Lesson " (number) " of " (Lesson::VARIANTS.len()) }
+        }
         @for (name, label) in labels {
             @for value in race.wanted.all(name) { span { (label) " " b { (value) } } }
         }
@@ -83,7 +85,13 @@ pub fn state(race: &Race, start: Start) -> Markup {
     html! {
         div #race {
             @match race.ended() {
-                None => (PreEscaped(race.drawn())),
+                None => {
+                    (PreEscaped(race.drawn()))
+                    form.cancel method="post" action={ "/races/" (race.id) "/cancel" } {
+                        @if start.needs_form { div.fields { (token()) } }
+                        button type="submit" { "Cancel" }
+                    }
+                }
                 Some(ended) => {
                     (PreEscaped(&ended.shown))
                     (actions(race, start))
@@ -99,9 +107,22 @@ fn actions(race: &Race, start: Start) -> Markup {
     let mut query = form_urlencoded::Serializer::new(String::new());
     query.extend_pairs(&race.wanted.values);
     let next = Lesson::VARIANTS.iter().skip_while(|it| **it != race.wanted.lesson).nth(1);
+    let is_own = race.wanted.is_own();
+    let strategies = race.wanted.all("lock").filter_map(|name| name.parse::<StrategyId>().ok());
+    let failures = strategies.filter_map(|id| Some((id, Lesson::exposing(id.definition())?)));
+    let is_elsewhere = |(id, lesson): &(StrategyId, Lesson)| {
+        let is_shown_here = race.wanted.lesson.about().locks[0] == id.name();
+        *lesson != race.wanted.lesson && !is_shown_here
+    };
     html! {
         div.race-actions {
+            @for (id, lesson) in failures.filter(is_elsewhere) {
+                a.button.main[is_own] href={ "/?lesson=" (<&str>::from(lesson)) "&lock=" (id.name()) "&lock=safe" } {
+                    "See " (id.name()) " fail: " (lesson.about().title)
+                }
+            }
             @match next {
+                _ if is_own => {}
                 Some(&next) => {
                     @let label = format!("Next: {} →", next.about().title);
                     (start.button(next, "main", &label))

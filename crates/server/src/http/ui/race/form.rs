@@ -8,25 +8,34 @@ use super::{
     recent, token, transactions_guide,
 };
 use crate::http::{
-    races::presets::{BUYERS_MAX, LOCKS_MAX, Lesson, STOCK_MAX},
+    races::presets::{BUYERS_MAX, LOCKS_MAX, Lesson, OWN_RACE, SECONDS_MAX, STOCK_MAX},
     state::App,
     ui::{self, Page},
 };
+use locklab_api::response::problem::Problem;
 use locklab_locks::{duration::DURATION_PATTERN, wait::RetryPolicy};
 use locklab_report::counted;
 use locklab_shop::{mistake::Mistake, registry::Definition, strategy::StrategyId};
 
 /// Renders the form with the given values. `rejected` says why the last submission was rejected.
-pub fn page(app: &App, given: &[(String, String)], rejected: Option<&str>) -> Page {
+pub fn page(app: &App, given: &[(String, String)], rejected: Option<&Problem>) -> Page {
     let lesson = value(given, "lesson").and_then(|name| name.parse().ok());
     let lesson = lesson.unwrap_or(Lesson::NoLock);
     let races = app.races.all();
     let running = races.first().filter(|race| race.ended().is_none());
     let has_database =
         suitable(lesson).any(|row| app.backends.unavailable_reason(row.id).is_none());
+    // The story of the first lesson has numbers that this form changes.
+    let (title, story) = match lesson {
+        Lesson::NoLock => (OWN_RACE, "All buyers try to buy the same product at once."),
+        _ => (lesson.about().title, lesson.about().story),
+    };
+    let form = Form { app, given, lesson };
     let main = html! {
-        p.lead { (lesson.about().story) }
-        @if let Some(rejected) = rejected { p.verdict.not-passed role="alert" { (rejected) } }
+        p.lead { (story) }
+        @if let Some(problem) = rejected {
+            p.verdict.not-passed role="alert" { (form.rejection(problem)) }
+        }
         @if let Some(race) = running {
             p {
                 "Only one race can run at a time. "
@@ -35,7 +44,7 @@ pub fn page(app: &App, given: &[(String, String)], rejected: Option<&str>) -> Pa
         }
         @match app.races.reason_against() {
             None if lesson == Lesson::Transaction && !has_database => (missing_postgres(app)),
-            None => (Form { app, given, lesson }.draw()),
+            None => (form.draw()),
             Some(reason) => p.verdict.not-passed {
                 strong { "This server cannot start races." } " " (reason)
             },
@@ -43,7 +52,7 @@ pub fn page(app: &App, given: &[(String, String)], rejected: Option<&str>) -> Pa
         (lessons::cards(Start::of(app), "Other lessons", Some(lesson)))
         (recent(&races))
     };
-    Page::new("/", lesson.about().title, main)
+    Page::new("/", title, main)
 }
 
 fn suitable(lesson: Lesson) -> impl Iterator<Item = &'static Definition> {
@@ -73,6 +82,32 @@ fn value<'a>(given: &'a [(String, String)], name: &str) -> Option<&'a str> {
     given.iter().find(|(it, _)| it == name).map(|(_, value)| value.as_str())
 }
 
+/// The fields that are typed in: each parameter with its label, its hint and its values.
+const TYPED: [(&str, &str, &str, Values); 4] = [
+    ("buyers", "Buyers", "all arrive at once", Values::Numbers(2, BUYERS_MAX)),
+    ("stock", "Stock", "units for sale", Values::Numbers(1, STOCK_MAX)),
+    ("work", "Work", "time between read and write", Values::Durations),
+    ("ttl", "TTL", "time until a lock expires", Values::Durations),
+];
+
+#[derive(Clone, Copy)]
+enum Values {
+    /// From the first to the second.
+    Numbers(u64, u64),
+    Durations,
+}
+
+impl Values {
+    fn describe(self) -> String {
+        match self {
+            Self::Numbers(min, max) => format!("a whole number from {min} to {max}"),
+            Self::Durations => {
+                format!("a time from 1ms to {SECONDS_MAX}s with its unit, such as 20ms or 2s")
+            }
+        }
+    }
+}
+
 struct Form<'a> {
     app: &'a App,
     given: &'a [(String, String)],
@@ -90,10 +125,9 @@ impl Form<'_> {
                 @if self.lesson.takes("mistake") { (self.mistakes()) }
                 (self.strategies())
                 div.fields {
-                    (self.number("buyers", "Buyers", "all arrive at once", 2, BUYERS_MAX))
-                    (self.number("stock", "Stock", "units for sale", 1, STOCK_MAX))
-                    (self.time("work", "Work", "time between read and write"))
-                    (self.time("ttl", "TTL", "time until a lock expires"))
+                    @for (name, label, hint, values) in TYPED {
+                        (self.field(name, label, &self.input(name, values), hint))
+                    }
                     (self.retry_policy())
                     @if self.app.admin_token.is_some() { (token()) }
                 }
@@ -115,21 +149,31 @@ impl Form<'_> {
         }
     }
 
-    fn number(&self, name: &str, label: &str, hint: &str, min: u64, max: u64) -> Markup {
-        let input = html! {
-            input type="number" name=(name) value=(self.text(name)) min=(min) max=(max) required;
-        };
-        self.field(name, label, &input, hint)
+    fn input(&self, name: &str, values: Values) -> Markup {
+        html! {
+            @match values {
+                Values::Numbers(min, max) => {
+                    input type="number" name=(name) value=(self.text(name)) min=(min) max=(max) required;
+                }
+                // Unlike the API, a form takes no bare number.
+                Values::Durations => {
+                    input type="text" name=(name) value=(self.text(name))
+                        pattern={ "(?=.*[^0-9.])" (DURATION_PATTERN) } title=(values.describe()) required;
+                }
+            }
+        }
     }
 
-    fn time(&self, name: &str, label: &str, hint: &str) -> Markup {
-        // Unlike the API, a form takes no bare number.
-        let pattern = format!("(?=.*[^0-9.]){DURATION_PATTERN}");
-        let input = html! {
-            input type="text" name=(name) value=(self.text(name)) pattern=(pattern)
-                title="a number with a unit, such as 20ms or 2s" required;
-        };
-        self.field(name, label, &input, hint)
+    /// Why the form was rejected, in the words of its labels.
+    fn rejection(&self, problem: &Problem) -> String {
+        let is_rejected =
+            |name: &str| problem.parameter.as_deref() == Some(name) && self.lesson.takes(name);
+        match TYPED.into_iter().find(|(name, ..)| is_rejected(name)) {
+            Some((name, label, _, values)) => {
+                format!("{label} cannot be “{}”. Enter {}.", self.text(name), values.describe())
+            }
+            None => problem.rejection_message(),
+        }
     }
 
     fn retry_policy(&self) -> Markup {
