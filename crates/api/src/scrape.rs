@@ -9,7 +9,7 @@ use std::{
 use enum_map::{EnumArray, EnumMap};
 use strum::VariantArray;
 
-use locklab_locks::{clients::metrics as clients, fault, metrics::Definition, wait::RetryPolicy};
+use locklab_locks::{clients::metrics as clients, fault, metrics::Definition};
 use locklab_shop::{
     bottleneck::Totals,
     metrics::definitions as def,
@@ -85,11 +85,6 @@ const STRATEGY_METRICS: &[(&Definition, Read<Counts>)] = &[
     }),
     (&def::LOCK_WAIT, |it, labels, value| it.wait.read(labels, value)),
     (&def::LOCK_HOLD, |it, labels, value| it.hold.read(labels, value)),
-    (&def::LOCK_ACQUISITION_RETRIES, |it, labels, value| {
-        if let ("+Inf", Ok(policy)) = (labels.get("le"), labels.get("retry").parse()) {
-            it.policies[policy] += value;
-        }
-    }),
     (&def::LOCK_HOLD_LAG, |it, labels, value| it.hold_lag.read(labels, value)),
     (&def::LOCK_HOLD_TTL_RATIO, |it, labels, value| it.age.read(labels, value)),
 ];
@@ -202,8 +197,6 @@ pub struct Counts {
     pub oversold: f64,
     /// Units that others had sold, and that a write put back into the stock.
     pub lost_updates: f64,
-    /// Waits for a lock that have ended, by their retry policy.
-    pub policies: EnumMap<RetryPolicy, f64>,
     /// Purchases with a `mistake` parameter. No count is 0.
     pub mistakes: BTreeMap<Mistake, f64>,
     /// How long buyers waited for the lock, in seconds.
@@ -224,7 +217,6 @@ impl Counts {
     /// Adds other counts to these this many times. -1 takes them away.
     fn add(&mut self, other: &Self, factor: f64) {
         add_all(&mut self.purchases, &other.purchases, factor);
-        add_all(&mut self.policies, &other.policies, factor);
         add_all(&mut self.time, &other.time, factor);
         add_all(&mut self.blocked, &other.blocked, factor);
         add_all(&mut self.gave_up, &other.gave_up, factor);

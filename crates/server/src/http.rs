@@ -1,7 +1,9 @@
 //! The router, which joins the pages and the JSON API.
 
+mod activity;
 mod api;
 mod compression;
+mod lock_listing;
 pub(crate) mod multi_process;
 pub(crate) mod races;
 pub(crate) mod state;
@@ -63,6 +65,7 @@ fn routes() -> OpenApiRouter<Arc<App>> {
         .routes(compressed(routes!(api::status::metrics)))
         .routes(routes!(api::status::openapi))
         .routes(routes!(api::status::servers))
+        .routes(routes!(api::activity::activity))
         .routes(routes!(api::status::targets))
         .routes(routes!(races::routes::home))
         .routes(routes!(races::routes::races, races::routes::race))
@@ -139,7 +142,7 @@ struct Pages {
 
 impl Frontend for Pages {
     fn supervisor_for(&self, request: &Request) -> Option<SocketAddr> {
-        self.forwarding.supervisor_for(request.method(), request.uri())
+        self.forwarding.supervisor_for(request.uri())
     }
 
     fn forward(&self, supervisor: SocketAddr, request: Request) -> BoxFuture<'_, Response> {

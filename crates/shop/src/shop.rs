@@ -20,6 +20,7 @@ pub mod metrics;
 mod mistakes;
 pub(crate) mod queue_timeout;
 pub mod recent_products;
+pub mod recent_runs;
 mod release;
 pub mod reset;
 mod revoke;
@@ -59,7 +60,7 @@ use crate::{
     product::{Item, Product},
     shop::{
         factory::StrategyImpl, lock_holders::SnapshotCache, metrics::ShopMetrics,
-        recent_products::RecentProducts,
+        recent_products::RecentProducts, recent_runs::RecentRuns,
     },
     stock::{AuditInput, Stock, ledger::Tally, stores::Stocks},
     strategy::{
@@ -104,6 +105,7 @@ pub struct Shop {
     last_snapshot: SnapshotCache,
     stuck_locks: StuckLocks,
     accounts: Accounts,
+    recent_runs: RecentRuns,
     buyer_locks: BuyerLocks,
     claims: Claims,
     /// How long a store keeps an idle product.
@@ -133,6 +135,7 @@ impl Shop {
             last_snapshot: SnapshotCache::default(),
             stuck_locks: StuckLocks::new(dependencies),
             accounts: Accounts::default(),
+            recent_runs: RecentRuns::default(),
             buyer_locks: BuyerLocks::default(),
             claims: dependencies.releases.claims().clone(),
             keep: dependencies.keep,
@@ -307,7 +310,8 @@ impl Shop {
         self.record_request(order, &receipt);
         if is_new_purchase {
             self.record_purchase(order, &receipt, is_contended);
-            self.stuck_locks.note(order, &receipt);
+            self.watch_for_stuck_locks(order, &receipt);
+            self.recent_runs.note(order, &receipt);
         }
         let is_known = order.strategy.definition().has_waiters() && !receipt.repeated;
         receipt.contended = is_known.then_some(is_contended);

@@ -40,6 +40,12 @@ impl Claims {
     pub fn any_abandoned(&self, predicate: impl Fn(&OwnerToken) -> bool) -> bool {
         self.0.lock().abandoned.iter().any(predicate)
     }
+
+    /// The token of the claim that was abandoned last.
+    #[must_use]
+    pub fn last_abandoned(&self) -> Option<OwnerToken> {
+        self.0.lock().abandoned.back().cloned()
+    }
 }
 
 /// Guard that keeps a claim registered.

@@ -182,12 +182,12 @@ pub fn course(course: &TimeSeries, across: i32) -> Markup {
 }
 
 /// Like [`course`], for an axis from which periods were cut out at the positions `cuts`. Such an
-/// axis is not linear, so the caller supplies its `labels`. A numbered line marks each of `starts`.
+/// axis is not linear, so the caller supplies its `labels`. A lettered line marks each of `starts`.
 pub fn course_with_cuts(
     course: &TimeSeries,
     labels: &[(f64, String)],
     cuts: &[f64],
-    starts: &[(f64, usize)],
+    starts: &[(f64, char)],
     across: i32,
 ) -> Markup {
     draw_time_series(course, |_| labels.to_vec(), cuts, starts, across)
@@ -198,7 +198,7 @@ fn draw_time_series(
     course: &TimeSeries,
     time_labels: impl Fn(i32) -> Vec<(f64, String)>,
     cuts: &[f64],
-    starts: &[(f64, usize)],
+    starts: &[(f64, char)],
     across: i32,
 ) -> Markup {
     let TimeSeries { title, y: unit, seconds, lines, is_stacked, limit, marks } = course;
@@ -311,7 +311,7 @@ fn visible(run: &[(f64, f64)], seconds: f64) -> Vec<(f64, f64)> {
 
 /// A line for each start, and a tick for each mark at the upper edge, where it hides no line. They
 /// get their labels while there is room, the starts first.
-fn marks(chart: &Chart, starts: &[(f64, usize)], marks: &[(f64, char)]) -> Markup {
+fn marks(chart: &Chart, starts: &[(f64, char)], marks: &[(f64, char)]) -> Markup {
     let (bottom, top) = chart.y.pixels;
     let mut labelled: Vec<i32> = Vec::new();
     let mut label = |x: i32, caption: String, font: &Font| {
@@ -320,10 +320,10 @@ fn marks(chart: &Chart, starts: &[(f64, usize)], marks: &[(f64, char)]) -> Marku
         html! { @if has_room { (text(&caption, (x, 8), "middle", font)) } }
     };
     html! {
-        @for (at, number) in starts {
+        @for (at, letter) in starts {
             @let x = chart.x.at(*at);
             (line(&[(x, top), (x, bottom)], GRID, 1, None))
-            (label(x, number.to_string(), &BOLD))
+            (label(x, letter.to_string(), &BOLD))
         }
         @for (at, letter) in marks {
             @let x = chart.x.at(*at);

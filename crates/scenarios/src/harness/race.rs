@@ -109,10 +109,11 @@ impl Race {
         faults: &[Fault],
     ) -> Result<(Purchases, FinalState), ScenarioError> {
         let product = harness.create_product(self.scenario, self.lock, self.units).await?;
-        let plan = |buyer| Plan {
-            faults: faults.to_vec(),
-            ..Plan::new(buyer, Order { mistake: self.mistake, ..self.order(&product) })
-        };
+        // The live page of the server tells runs apart by their IDs.
+        let run_id = harness.progress_handle.as_ref().and_then(|_| product.as_str().parse().ok());
+        let order =
+            || Order { mistake: self.mistake, run_id: run_id.clone(), ..self.order(&product) };
+        let plan = |buyer| Plan { faults: faults.to_vec(), ..Plan::new(buyer, order()) };
         let plans = shuffled(self.buyers, seed, plan);
         let purchases = run(harness, plans, self.processes).await?;
         let final_state = FinalState::of(&harness.lab, &product, self.lock).await?;

@@ -7,18 +7,20 @@ pub mod forward;
 use std::{collections::BTreeMap, fmt::Write, net::SocketAddr, sync::OnceLock};
 
 use futures_util::future::join_all;
-use hyper::{Method, StatusCode};
+use hyper::{Method, StatusCode, body::Bytes};
 use nix::unistd::Pid;
 use parking_lot::Mutex;
-use serde::Serialize;
+use serde::{Serialize, de::DeserializeOwned};
 use tokio::time::{self, Duration};
 use utoipa::ToSchema;
 
 use locklab_lab::http_client;
 use locklab_shop::measure::proc;
 
+/// The number of this process. Other servers count from 1.
+pub const LOCAL_SERVER: u16 = 0;
 /// The timeout for scraping one server. A slower one is omitted from that scrape.
-const SCRAPE_TIMEOUT: Duration = Duration::from_secs(1);
+pub const SCRAPE_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// A server process that shares its port with others.
 #[derive(Debug, Clone)]
@@ -60,12 +62,15 @@ impl Member {
         }
     }
 
-    /// Its metrics as text. `None`: the scrape timed out.
-    async fn metrics(&self) -> Option<String> {
+    /// The body of its response to a GET. `None`: it does not serve, failed or timed out.
+    async fn get(&self, path: &str, timeout: Duration) -> Option<Bytes> {
+        if self.does() != ProcessState::Serves {
+            return None;
+        }
         let request =
-            http_client::ask(http_client::connect_address(self.address), Method::GET, "/metrics");
-        let (status, text) = time::timeout(SCRAPE_TIMEOUT, request).await.ok()?.ok()?;
-        (status == StatusCode::OK).then(|| String::from_utf8_lossy(&text).into_owned())
+            http_client::ask(http_client::connect_address(self.address), Method::GET, path);
+        let (status, body) = time::timeout(timeout, request).await.ok()?.ok()?;
+        (status == StatusCode::OK).then_some(body)
     }
 }
 
@@ -95,12 +100,27 @@ impl Fleet {
         self.members.lock().values().cloned().collect()
     }
 
-    /// Scrapes this path on every server, omitting those that do not respond.
+    /// Scrapes every server, omitting those that do not respond.
     pub async fn metrics(&self) -> Vec<(Member, String)> {
-        let serving = self.members().into_iter().filter(|it| it.does() == ProcessState::Serves);
-        let request = serving.map(async |member| Some((member.metrics().await?, member)));
-        let responses = join_all(request).await.into_iter().flatten();
-        responses.map(|(text, member)| (member, text)).collect()
+        let scrape = |member: Member| async move {
+            let text = member.get("/metrics", SCRAPE_TIMEOUT).await?;
+            Some((member, String::from_utf8_lossy(&text).into_owned()))
+        };
+        join_all(self.members().into_iter().map(scrape)).await.into_iter().flatten().collect()
+    }
+
+    /// Gets this JSON from every server that has started. `None` for one that does not respond.
+    pub async fn gather<T: DeserializeOwned>(
+        &self,
+        path: &str,
+        timeout: Duration,
+    ) -> Vec<(Member, Option<T>)> {
+        let started = self.members().into_iter().filter(|it| it.pid.is_some() && it.serves);
+        let get = |member: Member| async move {
+            let body = member.get(path, timeout).await;
+            (member, body.and_then(|body| serde_json::from_slice(&body).ok()))
+        };
+        join_all(started.map(get)).await
     }
 }
 

@@ -4,7 +4,7 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use futures_util::future::{BoxFuture, join_all};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use tokio::{
     sync::Mutex,
     time::{self, Duration, Instant},
@@ -44,7 +44,7 @@ pub struct HeldLock {
 }
 
 /// Who holds a lock.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum HolderKind {
     /// An order in progress on this instance.
@@ -61,7 +61,7 @@ pub enum HolderKind {
 }
 
 /// Locks whose holders could not be read.
-#[derive(Debug, Clone, Serialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[schema(as = UnseenReply)]
 pub struct LookupFailure {
     /// The strategies that use these locks.
@@ -76,8 +76,8 @@ pub struct LookupFailure {
 pub struct LockListing {
     /// When the lock services were queried.
     pub asked: Instant,
-    /// How many products were queried.
-    pub products: usize,
+    /// The products that were queried.
+    pub products: Vec<Product>,
     /// The held locks, in the order of the products.
     pub held: Vec<HeldLock>,
     /// The locks whose state is unknown.
@@ -129,6 +129,7 @@ impl Shop {
             // request ends.
             let mut now = self.metrics.presence.products();
             now.extend(self.buyer_locks.all().into_iter().flat_map(|buyer| buyer.products));
+            now.extend(self.list_stuck_locks().into_iter().map(|lock| lock.product));
             let recent = self.recent_products.list().into_iter().map(|it| it.product);
             let recent = recent.filter(|product| !now.contains(product));
             let snapshot =
@@ -169,7 +170,7 @@ impl Shop {
         let asked = Instant::now();
         products.truncate(NAMES_MAX);
         let mut locks =
-            LockListing { asked, products: products.len(), held: Vec::new(), unseen: Vec::new() };
+            LockListing { asked, products: products.clone(), held: Vec::new(), unseen: Vec::new() };
         if products.is_empty() {
             return locks;
         }

@@ -36,6 +36,14 @@ impl Shop {
             let StrategyImpl::Lock(manager) = &self.strategies[strategy] else {
                 return Ok(None);
             };
+            // A lease that was left behind may be long gone, and `naive` would release the next
+            // holder's.
+            if let Some(holders) = manager.lock().holders().filter(|_| owner.is_left) {
+                let holder = holders.held(std::slice::from_ref(product)).await?.pop().flatten();
+                if holder.is_none_or(|it| Some(it.owner) != holders.owner(&owner.token)) {
+                    return Ok(None);
+                }
+            }
             // Before it ends: otherwise, its holder could still hand it over.
             self.recorder.lease_owners().force(&owner.token);
             let claim = Claim {
@@ -53,6 +61,7 @@ impl Shop {
                 let how = FORCED.to_owned();
                 recorder.note(0, EventKind::Released { since_ns, until_ns: None, how });
                 self.metrics.ended_by_force.increment(1);
+                self.stuck_locks.changed.notify_one();
                 let order_id = order_id.as_str();
                 let lock = strategy.name();
                 tracing::warn!(%product, order_id, lock, "lease revoked");

@@ -2,7 +2,8 @@
 //! the lock.
 //!
 //! A lock service is queried only for products that have been blocked for [`BLOCKED_MIN`], so
-//! ordinary contention causes no extra requests.
+//! ordinary contention causes no extra requests. A purchase that crashed before it set its lock's
+//! TTL is looked into at once.
 
 use std::collections::HashMap;
 
@@ -11,7 +12,10 @@ use futures_util::future::BoxFuture;
 use metrics::Gauge;
 use parking_lot::Mutex;
 use strum::IntoStaticStr;
-use tokio::time::{self, Duration, Instant};
+use tokio::{
+    sync::Notify,
+    time::{self, Duration, Instant},
+};
 
 use super::{
     Shop,
@@ -21,12 +25,19 @@ use crate::{
     lock_free::Dependencies,
     metrics::definitions as def,
     mistake::Mistake,
-    order::{Order, receipt::Receipt},
+    order::{
+        Order,
+        receipt::{Failure, Receipt},
+    },
     outcome::Outcome,
     product::{Item, Product},
     strategy::{StrategyId, StrategyMap},
 };
-use locklab_locks::lock::holders::{Expiry, Holder, NAMES_MAX, Owner};
+use locklab_locks::{
+    error::BackendError,
+    lock::holders::{Expiry, NAMES_MAX},
+    step::Step,
+};
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// How long after a `busy` purchase the holder is looked up, unless a purchase gets the lock first.
@@ -44,34 +55,34 @@ enum Cause {
     LongHold,
 }
 
-/// A product whose last purchase ended as `busy`.
+/// A product whose last purchase ended as `busy`, or left its lock behind.
 struct Blocked {
-    since: Instant,
-    /// The holder at the previous lookup, and when it was first seen.
-    holder: Option<(Owner, Instant)>,
+    /// From when on the holder is looked up.
+    due: Instant,
+    /// The lock at the previous lookup, and when its holder was first seen.
+    seen: Option<(HeldLock, Instant)>,
     cause: Option<Cause>,
 }
 
 impl Blocked {
-    fn new() -> Self {
-        Self { since: Instant::now(), holder: None, cause: None }
+    fn due_in(delay: Duration) -> Self {
+        Self { due: Instant::now() + delay, seen: None, cause: None }
     }
 
     /// Records the result of a lookup. Returns false if the lock has changed hands.
-    fn observe(&mut self, holder: &Holder, kind: HolderKind) -> bool {
-        let Some((owner, first_seen)) = &self.holder else {
-            // One lookup proves nothing: `naive` sets the TTL with a second command.
-            self.holder = Some((holder.owner.clone(), Instant::now()));
-            return true;
+    fn observe(&mut self, lock: &HeldLock) -> bool {
+        let before = self.seen.take();
+        self.cause = match (lock.kind, lock.holder.ends, &before) {
+            (HolderKind::LeftBehind, Expiry::Never, _) => Some(Cause::NoTtl),
+            // A running purchase of this instance will release its lock. And one lookup proves
+            // nothing, because `naive` sets the TTL with a second command.
+            (HolderKind::Order | HolderKind::Consumer, ..) | (.., None) => None,
+            (_, Expiry::Never, _) => Some(Cause::NoTtl),
+            (.., Some((_, since))) => (since.elapsed() >= HOLD_MAX).then_some(Cause::LongHold),
         };
-        // A running purchase of this instance will release its lock.
-        let is_running = matches!(kind, HolderKind::Order | HolderKind::Consumer);
-        self.cause = match holder.ends {
-            _ if is_running => None,
-            Expiry::Never => Some(Cause::NoTtl),
-            _ => (first_seen.elapsed() >= HOLD_MAX).then_some(Cause::LongHold),
-        };
-        *owner == holder.owner
+        let is_same = before.as_ref().is_none_or(|(it, _)| it.holder.owner == lock.holder.owner);
+        self.seen = Some((lock.clone(), before.map_or_else(Instant::now, |(_, since)| since)));
+        is_same
     }
 }
 
@@ -86,7 +97,7 @@ impl Watchlist {
     /// The products whose holders are to be looked up.
     fn due(&self) -> Vec<Product> {
         let blocked = self.blocked.lock();
-        let due = blocked.iter().filter(|(_, it)| it.since.elapsed() >= BLOCKED_MIN);
+        let due = blocked.iter().filter(|(_, it)| it.due <= Instant::now());
         due.map(|(product, _)| product.clone()).collect()
     }
 
@@ -98,7 +109,7 @@ impl Watchlist {
                 return !(complete && products.contains(product));
             };
             let was_stuck = blocked.cause.is_some();
-            let is_same_holder = blocked.observe(&lock.holder, lock.kind);
+            let is_same_holder = blocked.observe(lock);
             if let Some(cause) = blocked.cause.filter(|_| is_same_holder && !was_stuck) {
                 let cause = <&str>::from(cause);
                 tracing::warn!(%product, name = lock.name, cause, "a stuck lock blocks purchases");
@@ -115,12 +126,16 @@ impl Watchlist {
     }
 }
 
-/// A watchlist for each strategy that takes a lock.
-pub(super) struct StuckLocks(StrategyMap<Option<Watchlist>>);
+pub(super) struct StuckLocks {
+    /// One for each strategy that takes a lock.
+    watchlists: StrategyMap<Option<Watchlist>>,
+    /// Starts the next lookup early.
+    pub(super) changed: Notify,
+}
 
 impl StuckLocks {
     pub(super) fn new(dependencies: &Dependencies<'_>) -> Self {
-        Self(StrategyMap::from_fn(|id: StrategyId| {
+        let watchlists = StrategyMap::from_fn(|id: StrategyId| {
             lock_of(id).definition().has_lock().then(|| Watchlist {
                 blocked: Mutex::default(),
                 gauges: EnumMap::from_fn(|cause: Cause| {
@@ -128,19 +143,24 @@ impl StuckLocks {
                     def::LOCKS_STUCK.gauge(dependencies.registry_for(id), &labels)
                 }),
             })
-        }))
+        });
+        Self { watchlists, changed: Notify::new() }
     }
 
     /// Starts to watch the products of a `busy` purchase, and stops when a purchase gets the lock.
-    pub(super) fn note(&self, order: &Order, receipt: &Receipt) {
-        let Some(watchlist) = &self.0[order.strategy] else { return };
+    fn note(&self, order: &Order, receipt: &Receipt) {
+        let Some(watchlist) = &self.watchlists[order.strategy] else { return };
         // With a mistake, a purchase can end without the product's lock, which may still be stuck.
         let had_lock = receipt.lock_acquired && order.mistake != Some(Mistake::WrongKey);
         let mut blocked = watchlist.blocked.lock();
         for Item { product, .. } in &order.items {
             match receipt.outcome {
+                _ if lacks_ttl(receipt) && blocked.len() < NAMES_MAX => {
+                    blocked.insert(product.clone(), Blocked::due_in(Duration::ZERO));
+                    self.changed.notify_one();
+                }
                 Outcome::Busy if blocked.len() < NAMES_MAX && !blocked.contains_key(product) => {
-                    blocked.insert(product.clone(), Blocked::new());
+                    blocked.insert(product.clone(), Blocked::due_in(BLOCKED_MIN));
                 }
                 Outcome::Sold | Outcome::SoldOut if had_lock && !blocked.is_empty() => {
                     blocked.remove(product);
@@ -151,12 +171,46 @@ impl StuckLocks {
     }
 }
 
+/// Whether a purchase crashed after it had created its lock, and before it set the TTL.
+fn lacks_ttl(receipt: &Receipt) -> bool {
+    let Some(Failure::Backend { error, .. }) = &receipt.failure else { return false };
+    matches!(error, BackendError::Crashed { step: Step::BetweenSetnxAndExpire })
+}
+
 /// The strategy whose lock this one takes.
 fn lock_of(id: StrategyId) -> StrategyId {
     if id == StrategyId::Queue { StrategyId::Fenced } else { id }
 }
 
 impl Shop {
+    /// Notes how a purchase has ended.
+    pub(super) fn watch_for_stuck_locks(&self, order: &Order, receipt: &Receipt) {
+        // The order was never granted a lease, so nothing else says whose lock this is. Listings
+        // compare the token with the holder's, which makes a wrong one harmless.
+        if lacks_ttl(receipt)
+            && let Some(token) = self.claims.last_abandoned()
+        {
+            let owners = self.recorder.lease_owners();
+            for Item { product, .. } in &order.items {
+                drop(owners.register(order.strategy, product, &token, Some(&order.id)));
+            }
+        }
+        self.stuck_locks.note(order, receipt);
+    }
+
+    /// The stuck locks, as of their latest lookups. A lock that blocks several strategies is
+    /// listed for each.
+    #[must_use]
+    pub fn list_stuck_locks(&self) -> Vec<HeldLock> {
+        let mut stuck = Vec::new();
+        for watchlist in self.stuck_locks.watchlists.entries().filter_map(|(_, it)| it.as_ref()) {
+            let blocked = watchlist.blocked.lock();
+            let seen = blocked.values().filter_map(|it| it.cause.and(it.seen.as_ref()));
+            stuck.extend(seen.map(|(lock, _)| lock.clone()));
+        }
+        stuck
+    }
+
     /// Keeps `locklab_locks_stuck` up to date, and logs each stuck lock with its product.
     ///
     /// # Cancellation
@@ -164,8 +218,8 @@ impl Shop {
     pub fn detect_stuck_locks(&self) -> BoxFuture<'_, ()> {
         Box::pin(async move {
             loop {
-                time::sleep(POLL_INTERVAL).await;
-                for (id, watchlist) in self.stuck_locks.0.entries() {
+                time::timeout(POLL_INTERVAL, self.stuck_locks.changed.notified()).await.ok();
+                for (id, watchlist) in self.stuck_locks.watchlists.entries() {
                     let Some(watchlist) = watchlist else { continue };
                     let products = watchlist.due();
                     if !products.is_empty() {
@@ -183,6 +237,7 @@ impl Shop {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use locklab_locks::lock::holders::{Holder, Owner};
 
     const TTL: Expiry = Expiry::After(Duration::from_secs(600));
 
@@ -201,7 +256,10 @@ mod tests {
 
     fn watchlist() -> Watchlist {
         Watchlist {
-            blocked: Mutex::new(HashMap::from([(Product::default(), Blocked::new())])),
+            blocked: Mutex::new(HashMap::from([(
+                Product::default(),
+                Blocked::due_in(BLOCKED_MIN),
+            )])),
             gauges: EnumMap::from_fn(|_| Gauge::noop()),
         }
     }
@@ -229,7 +287,8 @@ mod tests {
         ] {
             let watchlist = watchlist();
             watchlist.update(&products, &held("a", ends, kind), true);
-            assert_eq!(cause(&watchlist), None);
+            let is_certain = (kind, ends) == (LeftBehind, Expiry::Never);
+            assert_eq!(cause(&watchlist), expected.filter(|_| is_certain));
             time::advance(Duration::from_secs(seconds)).await;
             watchlist.update(&products, &held(token, ends, kind), true);
             assert_eq!(cause(&watchlist), expected, "{token} {ends:?} {kind:?} {seconds}");

@@ -3,124 +3,57 @@
 use std::sync::Arc;
 
 use axum::{
-    body::Body,
+    body::{Body, Bytes},
     extract::State,
-    http::{HeaderMap, Request, Uri},
+    http::{HeaderMap, Request, StatusCode, Uri, header},
     response::{IntoResponse, Redirect, Response},
 };
+use futures_util::{StreamExt, stream::FuturesUnordered};
 use serde::Serialize;
+use serde_json::Value;
+use strum::{EnumString, IntoStaticStr, VariantArray};
+use tokio::time::{self, Duration};
 use utoipa::ToSchema;
 
-use crate::http::{multi_process::forward, state::App, ui};
+use crate::http::{
+    lock_listing::LocksReply,
+    multi_process::{Member, ProcessState, forward::PROCESS_SCOPE},
+    state::App,
+    ui,
+};
 use locklab_api::{
     request::{
         client::wants_html,
-        param_table::{BODY, HOLDER, PRODUCT, PRODUCT_FILTER, parameters},
-        param_types::{Input, OrderId},
+        param_table::{BODY, HOLDER, PRODUCT, PRODUCT_FILTER, Parameter, parameters},
+        param_types::{Input, NamedVariant, OrderId},
         params::{Fields, RawParams},
     },
     response::{json::Json, problem::Problem},
 };
-use locklab_locks::lock::{ReleaseOutcome, holders::Expiry};
-use locklab_shop::{
-    shop::lock_holders::{HeldLock, HolderKind, LockListing, LookupFailure},
-    strategy::StrategyId,
-};
+use locklab_lab::http_client;
+use locklab_locks::lock::ReleaseOutcome;
+use locklab_shop::product::Product;
 
-/// The locks that are currently held.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct LocksReply {
-    /// The held locks, sorted by product.
-    locks: Vec<LockReply>,
-    /// The number of products checked. Without the `product` parameter, the server checks up to 100
-    /// products that were recently requested or reset on this instance.
-    products: usize,
-    /// The locks whose state could not be determined.
-    unseen: Vec<LookupFailure>,
+/// How long a server may take to revoke a lease.
+const REVOKE_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// What a request covers, if not all processes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, EnumString, IntoStaticStr, VariantArray)]
+#[strum(serialize_all = "snake_case")]
+enum Scope {
+    Process,
 }
 
-/// A held lock.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct LockReply {
-    /// The product that the lock protects. With `mistake=wrong-key`, the lock is a buyer's, and
-    /// this is the product that is being bought.
-    product_id: String,
-    /// The lock's name in its backend.
-    name: String,
-    /// The strategies that use this same lock. Their purchases exclude each other. An added
-    /// strategy is listed only while it holds the lock on this instance, or if no other uses it.
-    #[schema(value_type = Vec<String>)]
-    strategies: Vec<StrategyId>,
-    /// The kind of holder.
-    holder: HolderKind,
-    /// The strategy that acquired the lock; null if unknown to this instance.
-    lock: Option<&'static str>,
-    /// The order that holds or abandoned the lock; null if unknown to this instance.
-    order_id: Option<String>,
-    /// The first characters of the lock holder's token, or the holder's database session ID.
-    token: String,
-    /// How long the lock has been held, in milliseconds; null if unknown.
-    held_ms: Option<u64>,
-    /// What frees the lock if the holder does not release it.
-    ends: EndsKind,
-    /// The remaining TTL, in milliseconds; null if the lock has no TTL.
-    left_ms: Option<u64>,
-    /// The number of requests on this instance that are waiting for the lock.
-    waiting: u32,
-    /// The number of waiters in the backend's queue, across all instances; null if unknown.
-    queue: Option<u64>,
-}
+impl NamedVariant for Scope {}
 
-/// What frees a lock that is not released.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-pub enum EndsKind {
-    /// The lock expires after its TTL.
-    Ttl,
-    /// The lock is freed when the holder's connection, session or process ends.
-    Connection,
-    /// The lock has no TTL, and never expires.
-    Never,
-}
+static SCOPE: Parameter<Scope> = Parameter::new(
+    "scope",
+    None,
+    "Covers only the process that receives the request. By default, a request covers all processes \
+     of `--servers`.",
+);
 
-impl From<&HeldLock> for LockReply {
-    fn from(held: &HeldLock) -> Self {
-        let HeldLock { product, name, holder, kind, holding, waiting, strategy, strategies } = held;
-        let (ends, left_ms) = match holder.ends {
-            Expiry::After(remaining) => (EndsKind::Ttl, Some(remaining.as_millis() as u64)),
-            Expiry::WithHolder => (EndsKind::Connection, None),
-            Expiry::Never => (EndsKind::Never, None),
-        };
-        let holding = holding.as_ref();
-        let order_id = holding.and_then(|it| it.order_id.as_ref());
-        Self {
-            product_id: product.to_string(),
-            name: name.clone(),
-            strategies: strategies.clone(),
-            holder: *kind,
-            lock: strategy.map(|it| it.name()),
-            order_id: order_id.map(|id| id.as_str().to_owned()),
-            token: holder.owner.to_string(),
-            held_ms: holding.map(|it| it.since.elapsed().as_millis() as u64),
-            ends,
-            left_ms,
-            waiting: *waiting,
-            queue: holder.queue,
-        }
-    }
-}
-
-impl From<&LockListing> for LocksReply {
-    fn from(LockListing { products, held, unseen, .. }: &LockListing) -> Self {
-        Self {
-            locks: held.iter().map(LockReply::from).collect(),
-            products: *products,
-            unseen: unseen.clone(),
-        }
-    }
-}
-
-parameters!(LocksParameters: PRODUCT_FILTER);
+parameters!(LocksParameters: PRODUCT_FILTER, SCOPE);
 
 /// Lists the current lock holders, as reported by the backends.
 #[utoipa::path(
@@ -141,12 +74,12 @@ pub async fn locks(
 ) -> Result<Response, Problem> {
     let mut fields = Fields::query(uri.query(), LocksParameters::ALL)?;
     let filter = fields.take(&PRODUCT_FILTER)?;
-    let locks = match &filter {
-        Some(product) => Arc::new(app.shop.list_locks_of(product).await),
-        None => app.shop.list_locks().await,
+    let locks = match fields.take(&SCOPE)? {
+        None => LocksReply::of_fleet(&app.shop, &app.fleet, filter.as_ref()).await,
+        Some(Scope::Process) => LocksReply::of_process(&app.shop, filter.as_ref()).await,
     };
     if !wants_html(&headers) {
-        return Ok(Json(LocksReply::from(&*locks)).into_response());
+        return Ok(Json(locks).into_response());
     }
     let page = match &filter {
         Some(product) => ui::lock_holders::one(product, &locks, app.admin_token.is_some(), None),
@@ -155,7 +88,7 @@ pub async fn locks(
     Ok(page.into_response())
 }
 
-parameters!(EndParameters: PRODUCT, HOLDER);
+parameters!(EndParameters: PRODUCT, HOLDER, SCOPE);
 
 /// Confirms that a lease was revoked.
 #[derive(Debug, Serialize, ToSchema)]
@@ -199,9 +132,6 @@ pub struct EndReply {
     security((), ("admin" = []))
 )]
 pub async fn end_lease(State(app): State<Arc<App>>, request: Request<Body>) -> Response {
-    if app.fleet.supervisor().is_some() {
-        return forward::broadcast(&app.fleet, request).await;
-    }
     let wants_html = wants_html(request.headers());
     let mut given = RawParams::new();
     let result = end_by_force(&app, request, &mut given).await;
@@ -215,7 +145,7 @@ pub async fn end_lease(State(app): State<Arc<App>>, request: Request<Body>) -> R
         Err(problem) => {
             let param = given.iter().find(|(name, _)| name == PRODUCT.name);
             let product = param.and_then(|(_, name)| name.parse().ok()).unwrap_or_default();
-            let locks = app.shop.list_locks_of(&product).await;
+            let locks = LocksReply::of_fleet(&app.shop, &app.fleet, Some(&product)).await;
             let message = problem.rejection_message();
             let page =
                 ui::lock_holders::one(&product, &locks, app.admin_token.is_some(), Some(&message));
@@ -238,7 +168,11 @@ async fn end_by_force(
                       lock, as listed by GET /locks";
         return Err(Problem::invalid(HOLDER.name, detail, OrderId::valid()));
     };
-    if app.shop.end_by_force(&product, &order_id).await? != Some(ReleaseOutcome::Released) {
+    let scope = fields.take(&SCOPE)?;
+    let is_revoked = app.shop.end_by_force(&product, &order_id).await?
+        == Some(ReleaseOutcome::Released)
+        || scope.is_none() && revoke_in_fleet(app, &product, &order_id).await?;
+    if !is_revoked {
         let detail = format!(
             "order {order_id} holds no lease on product {product}. GET /locks lists the current \
              lock holders"
@@ -246,4 +180,38 @@ async fn end_by_force(
         return Err(Problem::unknown_lease(detail));
     }
     Ok(EndReply { status: "ended", product_id: product.to_string(), order_id })
+}
+
+/// Asks every supervised server to revoke a lease. Returns whether one of them has.
+///
+/// # Errors
+/// None has, and one did not respond or failed.
+async fn revoke_in_fleet(app: &App, product: &Product, order_id: &str) -> Result<bool, Problem> {
+    let path = &format!("/locks?{PROCESS_SCOPE}&product={product}&order_id={order_id}");
+    let ask = |member: Member| async move {
+        let address = http_client::connect_address(member.address);
+        let mut request = Request::post(path).header(header::HOST, address.to_string());
+        if let Some(token) = &app.admin_token {
+            request = request.header(header::AUTHORIZATION, format!("Bearer {token}"));
+        }
+        let request = request.body(Bytes::new()).ok();
+        let request = request.filter(|_| member.does() == ProcessState::Serves)?;
+        time::timeout(REVOKE_TIMEOUT, http_client::send(address, request)).await.ok()?.ok()
+    };
+    let mut pending: FuturesUnordered<_> = app.fleet.members().into_iter().map(ask).collect();
+    let silent = "a server process is not responding, and it may hold this lease. GET /servers \
+                  shows the state of each process";
+    let mut result = Ok(false);
+    while let Some(reply) = pending.next().await {
+        match reply {
+            Some(reply) if reply.status().is_success() => return Ok(true),
+            Some(reply) if reply.status() == StatusCode::NOT_FOUND => {}
+            reply => {
+                let problem = reply.and_then(|it| serde_json::from_slice::<Value>(it.body()).ok());
+                let detail = problem.as_ref().and_then(|it| it["detail"].as_str());
+                result = Err(Problem::silent(detail.unwrap_or(silent)));
+            }
+        }
+    }
+    result
 }

@@ -4,12 +4,12 @@
 use std::net::SocketAddr;
 
 use axum::{
-    body::{Body, Bytes},
+    body::Body,
     extract::Request,
-    http::{Method, StatusCode, Uri, header::CONTENT_TYPE},
+    http::{Uri, header::CONTENT_TYPE},
     response::{IntoResponse, Response},
 };
-use futures_util::{StreamExt, stream::FuturesUnordered};
+use futures_util::StreamExt;
 use hyper::client::conn::http1;
 use hyper_util::rt::TokioIo;
 use tokio::{
@@ -18,60 +18,56 @@ use tokio::{
 };
 use tokio_util::sync::CancellationToken;
 
-use crate::http::multi_process::{Fleet, Member, ProcessState};
-use locklab_api::{middleware::security, request::params::read_bytes, response::problem::Problem};
-use locklab_lab::http_client;
+use locklab_api::{middleware::security, response::problem::Problem};
 use locklab_locks::error::Cause;
 
-/// Route prefixes that cover all servers.
-const SUPERVISOR_ROUTES: [&str; 9] = [
-    "/races",
-    "/live",
-    "/events",
-    "/problems",
-    "/servers",
-    "/targets",
-    "/metrics",
-    "/latency",
-    "/bottleneck",
-];
-/// The live-update stream of the locks page. Each server knows only its own orders.
-const PER_PROCESS_QUERY: &str = "page=locks";
+/// Route prefixes that cover all servers on the shared port, and one server on its own port.
+const SHARED_PORT_ROUTES: [&str; 8] =
+    ["/races", "/live", "/events", "/problems", "/servers", "/targets", "/metrics", "/bottleneck"];
+/// The query with which the supervisor asks a server about its own locks.
+pub const PROCESS_SCOPE: &str = "scope=process";
 /// The timeout for the supervisor's response headers, longer than the request body timeout. The
 /// kernel still accepts connections for a paused supervisor.
 const FORWARD_TIMEOUT: Duration = Duration::from_secs(15);
-/// The timeout per server in a broadcast.
-const BROADCAST_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The requests that a port leaves to the supervisor at this address.
 #[derive(Clone, Copy)]
 pub enum Forwarding {
     /// The process has no supervisor.
     None,
-    /// The own port of a process answers for that process, but only the supervisor has relays.
+    /// The own port of a process has the metrics of that process.
     OwnPort(SocketAddr),
     SharedPort(SocketAddr),
 }
 
 impl Forwarding {
-    pub fn supervisor_for(self, method: &Method, uri: &Uri) -> Option<SocketAddr> {
+    pub fn supervisor_for(self, uri: &Uri) -> Option<SocketAddr> {
         match self {
             Self::None => None,
-            Self::OwnPort(supervisor) => (uri.path() == "/latency").then_some(supervisor),
-            Self::SharedPort(supervisor) => is_supervisor_route(method, uri).then_some(supervisor),
+            Self::OwnPort(supervisor) => is_about_shared_state(uri).then_some(supervisor),
+            Self::SharedPort(supervisor) => is_supervisor_route(uri).then_some(supervisor),
         }
     }
 }
 
-/// Whether a request is about all servers together, or about an order that any of them may have.
-fn is_supervisor_route(method: &Method, uri: &Uri) -> bool {
+/// Whether a request is about something that all servers share, and that no single one knows.
+fn is_about_shared_state(uri: &Uri) -> bool {
+    let has = |pair| uri.query().is_some_and(|query| query.split('&').any(|it| it == pair));
+    match uri.path() {
+        "/latency" | "/products" => true,
+        "/locks" => !has(PROCESS_SCOPE),
+        "/events" => has("page=locks"),
+        _ => false,
+    }
+}
+
+/// Whether a request to the shared port is about all servers together.
+fn is_supervisor_route(uri: &Uri) -> bool {
     let is_below = |route: &&str| {
         let rest = uri.path().strip_prefix(*route);
         rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
     };
-    let is_per_process = uri.query().is_some_and(|query| query.contains(PER_PROCESS_QUERY));
-    let ends_lease = method == Method::POST && uri.path() == "/locks";
-    ends_lease || uri.path() == "/" || SUPERVISOR_ROUTES.iter().any(is_below) && !is_per_process
+    uri.path() == "/" || SHARED_PORT_ROUTES.iter().any(is_below) || is_about_shared_state(uri)
 }
 
 /// Forwards a request to the supervisor. Forwarded live-update streams end when `stop` is
@@ -101,38 +97,6 @@ pub async fn to_supervisor(
     })
 }
 
-/// Broadcasts a request to all servers, and returns the response of the one that can handle it.
-pub async fn broadcast(fleet: &Fleet, request: Request) -> Response {
-    let (parts, body) = request.into_parts();
-    let body = match read_bytes(body).await {
-        Ok(body) => Bytes::from(body),
-        Err(problem) => return problem.into_response(),
-    };
-    let send_to = |member: Member| {
-        let request = Request::from_parts(parts.clone(), Body::from(body.clone()));
-        async move {
-            let reply = send(http_client::connect_address(member.address), request);
-            let reply = (member.does() == ProcessState::Serves)
-                .then(|| time::timeout(BROADCAST_TIMEOUT, reply));
-            reply?.await.ok()?.ok()
-        }
-    };
-    let mut pending: FuturesUnordered<_> = fleet.members().into_iter().map(send_to).collect();
-    let detail = "a server process is not responding, and it may hold this lease. GET /servers \
-                  shows the state of each process";
-    let mut failed = None;
-    let mut unknown = None;
-    while let Some(reply) = pending.next().await {
-        match reply {
-            None => failed = Some(Problem::silent(detail).into_response()),
-            Some(reply) if reply.status() == StatusCode::NOT_FOUND => unknown = Some(reply),
-            Some(reply) if reply.status().is_server_error() => failed = Some(reply),
-            Some(reply) => return reply,
-        }
-    }
-    failed.or(unknown).unwrap_or_else(|| Problem::silent(detail).into_response())
-}
-
 /// Forwards a request and streams the response, since live-update streams never end.
 async fn send(supervisor: SocketAddr, request: Request) -> Result<Response, Cause> {
     let stream = TokioIo::new(TcpStream::connect(supervisor).await?);
@@ -146,7 +110,7 @@ async fn send(supervisor: SocketAddr, request: Request) -> Result<Response, Caus
 mod tests {
     use std::net::Ipv4Addr;
 
-    use axum::http::header::X_CONTENT_TYPE_OPTIONS;
+    use axum::http::{StatusCode, header::X_CONTENT_TYPE_OPTIONS};
     use tokio::net::TcpListener;
 
     use super::*;
@@ -175,13 +139,17 @@ mod tests {
 
     #[test]
     fn shop_requests_are_not_forwarded() {
-        let forwarded = |uri: &str| is_supervisor_route(&Method::GET, &uri.parse().unwrap());
-        for uri in ["/", "/?lock=safe", "/races/1/events", "/metrics", "/events?page=live"] {
-            assert!(forwarded(uri), "{uri}");
+        let supervisor = SocketAddr::from((Ipv4Addr::LOCALHOST, 1));
+        let ports = [Forwarding::SharedPort(supervisor), Forwarding::OwnPort(supervisor)];
+        for (uris, expected) in [
+            (["/locks", "/locks?product=p", "/products", "/events?page=locks"], [true, true]),
+            (["/?lock=safe", "/races/1/events", "/metrics", "/events?page=live"], [true, false]),
+            (["/purchase?lock=safe", "/livez", "/racesx", "/locks?scope=process"], [false, false]),
+        ] {
+            for uri in uris {
+                let forwarded = ports.map(|it| it.supervisor_for(&uri.parse().unwrap()).is_some());
+                assert_eq!(forwarded, expected, "{uri}");
+            }
         }
-        for uri in ["/purchase?lock=safe", "/livez", "/racesx", "/events?page=locks", "/locks"] {
-            assert!(!forwarded(uri), "{uri}");
-        }
-        assert!(is_supervisor_route(&Method::POST, &"/locks?product=p".parse().unwrap()));
     }
 }

@@ -9,6 +9,7 @@ use axum::extract::State;
 use maud::{Markup, html};
 
 use crate::http::{
+    activity::FleetActivity,
     state::App,
     ui::{
         Page,
@@ -52,6 +53,9 @@ const CHECKS: [(&str, &str); 12] = [
     responses((status = 200, description = "A page", body = String, content_type = "text/html"))
 )]
 pub async fn problems(State(app): State<Arc<App>>) -> Page {
+    // Someone who has just left a lock behind, or cleared it, comes here before the next sample.
+    let stuck_locks = FleetActivity::gather(&app.shop, &app.fleet).await.stuck_locks();
+    app.live.series_store.lock().stuck_locks = stuck_locks;
     let shared_app = Arc::clone(&app);
     let render = move || {
         let series_store = shared_app.live.series_store.lock();
@@ -207,7 +211,11 @@ fn item(firing: &Alert) -> Markup {
     html! {
         li.panel {
             span.pill.(class) { (word) } " " strong { (prose(what)) }
-            p { (prose(fix)) " " a href=(runbook(alert)) { "Runbook: " (alert) } }
+            p {
+                (prose(fix)) " "
+                @if *alert == "LockStuck" { a href="/locks" { "Clear it on the Locks page" } ". " }
+                a href=(runbook(alert)) { "Runbook: " (alert) }
+            }
         }
     }
 }

@@ -15,6 +15,8 @@ use tokio::{
 };
 
 use crate::http::{
+    activity::FleetActivity,
+    lock_listing::LocksReply,
     multi_process::Member,
     state::App,
     ui::{
@@ -124,7 +126,8 @@ async fn update_live_pages(app: &Arc<App>) {
         // A race that ended before the previous sample has no part in this one.
         let ended_before = mem::replace(&mut ended, ended_races(app));
         let app = Arc::clone(app);
-        let texts = app.fleet.metrics().await;
+        let (texts, served) =
+            join(app.fleet.metrics(), FleetActivity::gather(&app.shop, &app.fleet)).await;
         // Rendering takes milliseconds, for which no purchase should wait.
         let rendered = task::spawn_blocking(move || {
             let at = Instant::now();
@@ -137,6 +140,7 @@ async fn update_live_pages(app: &Arc<App>) {
             let (problems, series_store) = {
                 let mut series_store = app.live.series_store.lock();
                 series_store.add(at, reading, others);
+                series_store.add_activity(served);
                 series_store.mark_raced(raced);
                 // Render from a copy, so that the mutex is not held meanwhile.
                 (
@@ -165,7 +169,7 @@ async fn update_locks_page(app: &App) {
     loop {
         interval.tick().await;
         if app.live.is_viewed(View::Locks) {
-            let locks = app.shop.list_locks().await;
+            let locks = LocksReply::of_fleet(&app.shop, &app.fleet, None).await;
             app.live.publish(View::Locks, &ui::lock_holders::table(&locks));
         }
     }

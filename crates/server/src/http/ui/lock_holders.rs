@@ -1,23 +1,25 @@
-//! The `/locks` pages: current lock holders, and the form that revokes a lease.
+//! The `/locks` pages: current lock holders, and how to revoke a lease or clear a lock.
 
 use maud::{Markup, html};
 
-use crate::http::ui::{self, Page, race};
-use locklab_locks::lock::holders::Expiry;
+use crate::http::{
+    lock_listing::{EndsKind, LockReply, LocksReply},
+    multi_process::LOCAL_SERVER,
+    ui::{self, Page, race},
+};
 use locklab_report::{counted, html::prose};
 use locklab_shop::{
     product::Product,
-    shop::lock_holders::{HeldLock, HolderKind, LockListing, LookupFailure},
+    shop::lock_holders::{HolderKind, LookupFailure},
     strategy::StrategyId,
 };
-use tokio::time::Duration;
 
 /// The requests that make a purchase hold a lock for ten seconds.
 const SLOW_PURCHASE_REQUESTS: [&str; 2] =
     ["reset?product=slow&stock=1", "purchase?product=slow&lock=safe&delay=10s&ttl=20s"];
 
 /// The page with the locks of recently requested products.
-pub fn all(locks: &LockListing, requires_token: bool) -> Page {
+pub fn all(locks: &LocksReply, requires_token: bool) -> Page {
     let main = html! {
         p.lead {
             "This page shows who holds the lock on each recently requested product. Locklab reads \
@@ -42,46 +44,79 @@ pub fn all(locks: &LockListing, requires_token: bool) -> Page {
     Page { is_pending: true, ..Page::new("/locks", "Locks", main) }
 }
 
-/// The page with the locks of one product, and a form to revoke each lease. It does not update
-/// itself. `rejection` is the reason why a revocation was rejected.
+/// The page with the locks of one product, and a way to end each. `rejection` is the reason why a
+/// revocation was rejected.
 pub fn one(
     product: &Product,
-    locks: &LockListing,
+    locks: &LocksReply,
     requires_token: bool,
     rejection: Option<&str>,
 ) -> Page {
-    let revocable = locks.held.iter().filter_map(|lock| {
-        let order_id = lock.holding.as_ref()?.order_id.as_ref()?;
-        Some((order_id.as_str(), lock.strategy?.name()))
-    });
     let main = html! {
-        @if let Some(rejection) = rejection { p.verdict.not-passed role="alert" { (rejection) } }
-        (table(locks))
-        @for (order_id, lock) in revocable {
-            form.force.panel method="post" action="/locks" {
-                h2 { "Revoke the lease" }
-                p {
-                    "Order " (order_id.get(..8).unwrap_or_default()) "… holds a " code { (lock) }
-                    " lease. If you revoke the lease, the holder is not notified and may keep \
-                     working. The next request then gets the lock too, which can cause an \
-                     oversell. The revocation is recorded in the product's history."
-                }
-                input type="hidden" name="product" value=(product);
-                input type="hidden" name="order_id" value=(order_id);
-                @if requires_token { (race::token()) }
-                button { "Revoke" }
+        div data-poll={ "/locks?product=" (product) } {
+            @if let Some(rejection) = rejection {
+                p.verdict.not-passed role="alert" data-fades { (rejection) }
             }
+            (table(locks))
+            div #lock-actions { @for lock in &locks.locks { (action(lock, requires_token)) } }
         }
         p { a href="/locks" { "All locks" } }
     };
     Page::new("/locks", format!("Locks on {product}"), main)
 }
 
+/// A form that ends the lease of one of Locklab's orders, or else the command that frees the lock.
+fn action(held: &LockReply, requires_token: bool) -> Markup {
+    let is_left = held.holder == HolderKind::LeftBehind;
+    html! {
+        @if let (Some(order_id), Some(lock)) = (&held.order_id, held.lock) {
+            form.force.panel method="post" action="/locks" {
+                h2 { @if is_left { "Clear the lock" } @else { "Revoke the lease" } }
+                p {
+                    "Order " (short_id(order_id))
+                    @if is_left {
+                        " has ended, but left its " code { (lock.name()) } " lock behind. Clearing \
+                         the lock lets the next purchase in. The stock and the sales do not change."
+                    } @else {
+                        " holds a " code { (lock.name()) } " lease. If you revoke the lease, the \
+                         holder is not notified and may keep working. The next request then gets \
+                         the lock too, which can cause an oversell. The revocation is recorded in \
+                         the product's history."
+                    }
+                }
+                input type="hidden" name="product" value=(held.product_id);
+                input type="hidden" name="order_id" value=(order_id);
+                @if requires_token { (race::token()) }
+                button { @if is_left { "Clear" } @else { "Revoke" } }
+            }
+        } @else if let Some(command) = held.clear_command.as_ref().filter(|_| is_unattended(held)) {
+            section.force.panel {
+                h2 { "Clear the lock" }
+                p {
+                    "Locklab cannot tell whether the holder of " code { (held.name) } " is still \
+                     working. Stop the holder first, or two clients can hold the lock at once. Then \
+                     run this command, with the address and the credentials of your backend:"
+                }
+                (ui::code_block("sh", command))
+            }
+        }
+    }
+}
+
+/// Whether no running purchase of this server will release the lock.
+fn is_unattended(held: &LockReply) -> bool {
+    matches!(held.holder, HolderKind::LeftBehind | HolderKind::Foreign)
+}
+
+fn short_id(order_id: &str) -> String {
+    format!("{}…", order_id.get(..8).unwrap_or_default())
+}
+
 const COLUMNS: [&str; 5] = ["Holder", "Held for", "Expires", "Waiters", "Strategies"];
 
 /// The table of the locks that are held. Viewers of `/locks` receive it every second.
-pub fn table(locks: &LockListing) -> Markup {
-    let LockListing { products, held, unseen, .. } = locks;
+pub fn table(locks: &LocksReply) -> Markup {
+    let LocksReply { products, locks: held, unseen, .. } = locks;
     html! {
         div #locks {
             @if held.is_empty() {
@@ -102,7 +137,11 @@ pub fn table(locks: &LockListing) -> Markup {
             }
             @for LookupFailure { strategies, reason } in unseen {
                 p.status.not-passed {
-                    span { "Cannot read the locks of " (names(strategies)) ": " (prose(reason)) }
+                    span {
+                        @if strategies.is_empty() { "The list is incomplete" }
+                        @else { "Cannot read the locks of " (names(strategies)) }
+                        ": " (prose(reason))
+                    }
                 }
             }
             @if *products > 0 {
@@ -112,55 +151,56 @@ pub fn table(locks: &LockListing) -> Markup {
     }
 }
 
-fn row(held: &HeldLock) -> Markup {
-    let HeldLock { product, name, holder, kind, holding, waiting, strategy, strategies } = held;
-    let since = holding.as_ref().map(|it| it.since.elapsed());
+fn row(held: &LockReply) -> Markup {
+    let page = format!("/locks?product={}", held.product_id);
     html! {
         tr {
             th scope="row" {
-                a href={ "/locks?product=" (product) } { (product) }
+                a href=(page) { (held.product_id) }
                 br;
-                span.seen { code { (name) } }
+                span.seen { code { (held.name) } }
             }
             td data-head=(COLUMNS[0]) {
-                strong { (holder_label(*kind)) }
+                strong { (holder_label(held)) }
                 br;
                 span.seen {
-                    @if let (Some(holding), Some(strategy)) = (holding, strategy) {
-                        (ui::strategy_name(strategy.name())) ", "
-                        @if let Some(id) = &holding.order_id {
-                            "order " (id.as_str().get(..8).unwrap_or_default()) "…, "
-                        }
-                    }
-                    "token " (holder.owner)
+                    @if let Some(lock) = held.lock { (ui::strategy_name(lock.name())) ", " }
+                    @if let Some(id) = &held.order_id { "order " (short_id(id)) ", " }
+                    (held.holder_id())
                 }
+                @if is_unattended(held) { br; a href={ (page) "#lock-actions" } { "Clear the lock" } }
             }
-            td data-head=(COLUMNS[1]) { (since.map_or_else(|| "unknown".to_owned(), seconds)) }
+            td data-head=(COLUMNS[1]) { (held.held_ms.map_or_else(|| "unknown".to_owned(), seconds)) }
             td data-head=(COLUMNS[2]) {
-                @match holder.ends {
-                    Expiry::After(left) => { "in " (seconds(left)) },
-                    Expiry::WithHolder => "with its holder's session or process",
-                    Expiry::Never => strong.wrong { "never (no TTL)" },
+                @match held.ends {
+                    EndsKind::Ttl => { "in " (seconds(held.left_ms.unwrap_or_default())) },
+                    EndsKind::Connection => "with its holder's session or process",
+                    EndsKind::Never => strong.wrong { "never (no TTL)" },
                 }
             }
             td data-head=(COLUMNS[3]) {
-                (waiting) " in this process"
-                @if let Some(queue) = holder.queue {
+                (held.waiting) " at this server"
+                @if let Some(queue) = held.queue {
                     ", " (queue) " queued at the backend"
                 }
             }
-            td data-head=(COLUMNS[4]) { (names(strategies)) }
+            td data-head=(COLUMNS[4]) { (names(&held.strategies)) }
         }
     }
 }
 
-fn holder_label(kind: HolderKind) -> &'static str {
-    match kind {
-        HolderKind::Order => "An order in this process",
-        HolderKind::Consumer => "The queue consumer in this process",
-        HolderKind::Claim => "This process, acquiring or releasing",
-        HolderKind::LeftBehind => "Orphaned: this process failed to release the lock",
-        HolderKind::Foreign => "Another instance or program",
+fn holder_label(held: &LockReply) -> String {
+    let process = match held.server {
+        None => "this process".to_owned(),
+        Some(LOCAL_SERVER) => "the supervisor".to_owned(),
+        Some(number) => format!("process {number}"),
+    };
+    match held.holder {
+        HolderKind::Order => format!("An order in {process}"),
+        HolderKind::Consumer => format!("The queue consumer in {process}"),
+        HolderKind::Claim => format!("An acquire or a release in {process}"),
+        HolderKind::LeftBehind => format!("Orphaned: {process} failed to release the lock"),
+        HolderKind::Foreign => "Another instance or program".to_owned(),
     }
 }
 
@@ -173,6 +213,6 @@ fn names(strategies: &[StrategyId]) -> Markup {
     }
 }
 
-fn seconds(duration: Duration) -> String {
-    format!("{:.1} s", duration.as_secs_f64())
+fn seconds(ms: u64) -> String {
+    format!("{:.1} s", ms as f64 / 1e3)
 }

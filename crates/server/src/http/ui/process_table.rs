@@ -3,11 +3,8 @@
 use maud::{Markup, html};
 
 use crate::http::{
-    multi_process::{Fleet, Member, ProcessState},
-    ui::{
-        self,
-        live_data::time_series::{LOCAL_SERVER, TimeSeriesStore},
-    },
+    multi_process::{Fleet, LOCAL_SERVER, Member, ProcessState},
+    ui::{self, live_data::time_series::TimeSeriesStore},
 };
 use locklab_api::scrape::Counts;
 use locklab_shop::outcome::Outcome;

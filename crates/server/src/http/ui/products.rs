@@ -2,18 +2,20 @@
 //! timeline.
 
 mod families;
+mod timeline_orders;
 
-use std::{
-    collections::{BTreeSet, HashSet},
-    sync::Arc,
-};
+use std::{collections::BTreeSet, sync::Arc};
 
 use axum::{extract::State, http::Uri};
 use maud::{Markup, html};
 use tokio::time::{self, Duration, Instant};
 
-use self::families::{families, origin};
+use self::{
+    families::{families, origin},
+    timeline_orders::holders,
+};
 use crate::http::{
+    activity::{FleetActivity, RecentProduct},
     state::App,
     ui::{self, Page},
 };
@@ -31,12 +33,11 @@ use locklab_api::{
 use locklab_lab_report::timeline::from_history;
 use locklab_report::{LockOutcome, counted, html as reports};
 use locklab_shop::{
-    audit::AuditResult,
-    history::{EventKind, Record},
+    audit::{AuditResult, Tested},
+    history::EventKind,
     measure::clock,
     outcome::Outcome,
     product::Product,
-    shop::recent_products::ListedProduct,
     stock::{AuditInput, ledger::Tally},
     strategy::{StrategyId, server::Store},
 };
@@ -48,7 +49,6 @@ const PER_FAMILY: usize = 3;
 const AUDIT_TIMEOUT: Duration = Duration::from_secs(2);
 /// The width of a timeline, in pixels.
 const TIMELINE_WIDTH: i32 = 960;
-const HOLDERS_MAX: usize = 30;
 
 parameters!(PageParameters: PRODUCT_QUERY, STORE_STRATEGY);
 
@@ -82,11 +82,12 @@ fn query_of(product: &Product, strategy: Option<StrategyId>) -> String {
 }
 
 async fn list(app: &App) -> Page {
+    let activity = FleetActivity::gather(&app.shop, &app.fleet).await;
     let deadline = Instant::now() + AUDIT_TIMEOUT;
     let mut budget = LISTED_MAX;
     let mut rows = Vec::new();
     let mut omitted = 0;
-    for (prefix, members) in families(app.shop.list_products()) {
+    for (prefix, members) in families(activity.products()) {
         if budget == 0 {
             omitted += members.len();
             continue;
@@ -95,9 +96,8 @@ async fn list(app: &App) -> Page {
         budget -= listed.len();
         for recent in listed {
             // One at a time, to leave CPU time for purchases.
-            let audit = with_audit_input(app, &recent.product, recent.strategy, |_, it| {
-                AuditSummary::of(&it)
-            });
+            let audit =
+                with_audit_input(app, &recent.product, recent.lock, |_, it| AuditSummary::of(&it));
             let audited = time::timeout_at(deadline, audit).await.ok().and_then(Result::ok);
             rows.push(row(recent, audited.as_ref()));
         }
@@ -109,6 +109,11 @@ async fn list(app: &App) -> Page {
         p.lead {
             "This page lists recently requested products and their audit results. Open a product \
              to see its lock timeline."
+        }
+        @for number in &activity.silent {
+            p.status.not-passed {
+                span { "The list is incomplete: process " (number) " is not responding." }
+            }
         }
         @if rows.is_empty() {
             div.empty {
@@ -160,26 +165,42 @@ impl AuditSummary {
         Self { tally: *tally, verdict, lock_outcome, may_have_lost_sales: *is_replaced, last_lock }
     }
 
-    /// The result: green if correct, red if not, and uncoloured if unknown.
+    /// The result: green if correct under a test, red if not correct, and otherwise uncoloured.
     fn lock_outcome(&self) -> Markup {
         let Some(lock_outcome) = self.lock_outcome else {
             return html! { span.pill { "nothing sold" } };
         };
         let is_unsure = self.may_have_lost_sales && lock_outcome.is_right();
+        let is_untested = self.verdict.tested != Tested::Yes && lock_outcome.is_right();
         html! {
-            span.pill.(if is_unsure { "seen" } else { reports::colour(lock_outcome) }) {
+            span.pill.(if is_unsure || is_untested { "seen" } else { reports::colour(lock_outcome) }) {
                 (lock_outcome.words())
                 @if lock_outcome == LockOutcome::Oversold { " by " (self.tally.oversold()) }
-                @if is_unsure { " in the records that remain" }
+                @if is_unsure { " in the records that remain" } @else if is_untested { ", but untested" }
             }
         }
     }
 }
 
-fn row(
-    ListedProduct { product, at, strategy }: &ListedProduct,
-    audited: Option<&AuditSummary>,
-) -> Markup {
+/// Why a passed audit says nothing about the strategy, if it does not.
+fn untested_reason(tested: Tested) -> Option<&'static str> {
+    Some(match tested {
+        Tested::Yes => return None,
+        Tested::NoOverlap => "no two purchases overlapped",
+        Tested::RaceMissed => {
+            "nothing kept the purchases apart, so they missed each other by chance"
+        }
+        Tested::TookTurns => {
+            "with `retry=fifo`, the purchases took turns before they asked for the lock"
+        }
+        Tested::OneProcess => "all purchases came from the one process that the lock covers",
+        Tested::MistakeNotExposed => "no overlap exposed the mistake",
+        Tested::Unknown => "the history is incomplete, and shows no collision",
+    })
+}
+
+fn row(recent: &RecentProduct, audited: Option<&AuditSummary>) -> Markup {
+    let RecentProduct { product, lock: strategy, .. } = recent;
     let recorded = audited.and_then(|audit_summary| audit_summary.last_lock.as_deref());
     let lock = strategy.map(|id| id.name()).or(recorded);
     html! {
@@ -207,19 +228,19 @@ fn row(
             td data-head=(COLUMNS[2]) {
                 @if let Some(name) = lock { (ui::strategy_name(name)) } @else { "–" }
             }
-            td data-head=(COLUMNS[3]) { (ago(at.elapsed())) }
+            td data-head=(COLUMNS[3]) { (ago(recent.age())) }
         }
     }
 }
 
 /// Links to the remaining products of a family.
-fn folded_row(prefix: &str, products: &[ListedProduct]) -> Markup {
+fn folded_row(prefix: &str, products: &[RecentProduct]) -> Markup {
     html! {
         tr.folded {
             td colspan=(COLUMNS.len() + 1) {
                 details {
                     summary { (products.len()) " more named " (prefix) "-* (open one to audit it)" }
-                    @for ListedProduct { product, strategy, .. } in products {
+                    @for RecentProduct { product, lock: strategy, .. } in products {
                         a href={ "/products" (query_of(product, *strategy)) } { (product) } " "
                     }
                 }
@@ -308,6 +329,12 @@ fn draw(
             @for (index, name) in strategies.iter().enumerate() {
                 (if index == 0 { " Strategy: " } else { ", " }) (ui::strategy_name(name))
             }
+            @if evidence.history.iter().any(|record| record.skips_row_lock) {
+                ", with " code { "FOR UPDATE" } " skipped by a fault"
+            }
+        }
+        @if let Some(reason) = untested_reason(verdict.tested).filter(|_| verdict.ok && tally.sold > 0) {
+            p.note { "The latest strategy might have passed even if it were broken, because " (reports::prose(reason)) "." }
         }
         dl.tiles {
             @for (name, count, is_fault) in tiles {
@@ -322,7 +349,7 @@ fn draw(
         } @else if evidence.recorded > 0 && evidence.history.is_empty() {
             p.note { "There is no timeline. Only the most recently sold products keep a history." }
         } @else {
-            p.note { "There is no timeline, because the history records no lease." }
+            p.note { "There is no timeline, because the history records no purchase." }
         }
         h2 { "Evidence" }
         p {
@@ -354,63 +381,9 @@ fn draw(
     }
 }
 
-/// Chooses the holders for the picture of a product, and says which they are: those around the
-/// first sale of a unit that was not in stock, or else the last ones. A buyer who worked without a
-/// lock counts as a holder, too. All of them are from one clock, because times of different clocks
-/// cannot be compared.
-fn holders(tally: &Tally, history: &[Record]) -> (Vec<Record>, String) {
-    let events =
-        || history.iter().flat_map(|record| record.events.iter().map(move |it| (record, it)));
-    let oversells = events().filter_map(|(record, event)| match event.kind {
-        EventKind::Written { sold, .. } if sold > tally.initial => Some((sold, record)),
-        _ => None,
-    });
-    let first = oversells.min_by_key(|(sold, _)| *sold).map(|(_, record)| record);
-    let granted = events().filter(|(_, event)| matches!(event.kind, EventKind::Granted { .. }));
-    let mut holders: Vec<(u64, &Record)> = granted.map(|(it, event)| (event.at_ns, it)).collect();
-    // An order has several grants if it locks again, or continues without its lock.
-    let mut seen = HashSet::new();
-    holders.retain(|(_, record)| seen.insert(&record.order_id));
-    let all = holders.len();
-    // The history is in the order in which the store got it, so its last holder is the latest one.
-    let clock = first.or_else(|| Some(holders.last()?.1)).map(|it| &it.clock);
-    holders.retain(|(_, record)| Some(&record.clock) == clock);
-    let of_clock = holders.len();
-    holders.sort_by_key(|(at_ns, _)| *at_ns);
-    let index =
-        first.and_then(|first| holders.iter().position(|(_, it)| it.order_id == first.order_id));
-    let end = index.map_or(holders.len(), |index| holders.len().min(index + HOLDERS_MAX / 2));
-    let start = end.saturating_sub(HOLDERS_MAX);
-    let orders: HashSet<&str> =
-        holders[start..end].iter().map(|(_, it)| it.order_id.as_str()).collect();
-    // Under `queue`, another machine than the buyer's may have sold, and each records its part.
-    let is_shown = |record: &&Record| {
-        orders.contains(record.order_id.as_str()) && Some(&record.clock) == clock
-    };
-    let count = end - start;
-    let caption = match index {
-        _ if count == all => "The timeline shows all lock holders.".to_owned(),
-        _ if count == of_clock => format!("The timeline shows {count} of {all} lock holders."),
-        Some(_) => format!(
-            "The timeline shows {count} of {all} lock holders, around the time of the first \
-             oversell."
-        ),
-        None => format!("The timeline shows the last {count} of {all} lock holders."),
-    };
-    let caption = match all - of_clock {
-        0 => caption,
-        others => {
-            let others = counted(others as u64, "holder was", "holders were");
-            format!("{caption} {others} timed by other clocks, so their times cannot be compared.")
-        }
-    };
-    (history.iter().filter(is_shown).cloned().collect(), caption)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use locklab_shop::history::examples::{event, granted, record};
 
     #[test]
     fn ages_are_shown_in_larger_units() {
@@ -431,33 +404,6 @@ mod tests {
         let [unsure, sure] = [true, false].map(page);
         assert!(unsure.contains("seen\">no oversell in the records that remain<"), "{unsure}");
         assert!(unsure.contains("Every unit in the remaining records is accounted"), "{unsure}");
-        assert!(sure.contains("right\">no oversell<"), "{sure}");
-    }
-
-    /// The clock of a machine counts from its start, so a greater time is not a later one.
-    #[test]
-    fn the_latest_holder_is_shown_whatever_its_clock() {
-        let held = |order: &str, clock: &'static str, at_ns| Record {
-            clock: clock.into(),
-            ..record(order, "a", &[granted(at_ns, order, None)])
-        };
-        let history = [held("1", "old", 900), held("2", "old", 950), held("3", "new", 5)];
-        let (shown, caption) = holders(&Tally { initial: 1, stock: 1, sold: 0 }, &history);
-        let orders: Vec<&str> = shown.iter().map(|it| it.order_id.as_str()).collect();
-        assert_eq!(orders, ["3"]);
-        let expected =
-            "The timeline shows 1 of 3 lock holders. 2 holders were timed by other clocks";
-        assert!(caption.starts_with(expected), "{caption}");
-    }
-
-    /// The buyer's server recorded how the order ended, and another machine who held the lock.
-    #[test]
-    fn timeline_uses_a_single_clock() {
-        let fenced = event(9_000, EventKind::Fail { outcome: Outcome::Fenced });
-        let front = Record { clock: "front".into(), ..record("1", "a", &[fenced]) };
-        let seller = record("1", "b", &[granted(5, "t", None)]);
-        let (shown, _) =
-            holders(&Tally { initial: 1, stock: 1, sold: 0 }, &[front, seller.clone()]);
-        assert_eq!(shown, [seller]);
+        assert!(sure.contains("seen\">no oversell, but untested<"), "{sure}");
     }
 }

@@ -156,8 +156,8 @@ pub fn draw(store: &TimeSeriesStore) -> impl IntoIterator<Item = (Chart, Markup)
     let steps = axis.steps();
     // A sample covers the time before its position.
     let start =
-        |(number, run): &(usize, runs::Run)| Some((axis.position(run.began)? - 0.5, *number));
-    let starts = Vec::from_iter(runs::numbered(store).iter().filter_map(start));
+        |(marker, run): &(char, runs::Run<'_>)| Some((axis.position(run.began)? - 0.5, *marker));
+    let starts = Vec::from_iter(runs::marked(store).iter().filter_map(start));
     CHARTS.map(|chart| {
         let marks = store.happened.iter().filter_map(|event| axis.position(event.at));
         let series = TimeSeries {
@@ -313,6 +313,7 @@ mod tests {
 
     use super::*;
     use locklab_api::scrape::Scrape;
+    use locklab_shop::shop::recent_runs::{RunCounts, RunSettings};
     use locklab_shop::{
         metrics::{definitions as def, exporter::Exporter},
         strategy::StrategyId,
@@ -383,7 +384,7 @@ mod tests {
     }
 
     #[test]
-    fn a_long_scheduler_wait_is_drawn_with_the_number_of_its_run() {
+    fn a_long_scheduler_wait_is_drawn_with_the_marker_of_its_run() {
         let exporter = Exporter::default();
         let mut store = TimeSeriesStore::default();
         let start = Instant::now();
@@ -392,8 +393,10 @@ mod tests {
         let mut reading = Scrape::of(&exporter.render_overview());
         reading.strategies[StrategyId::Safe].purchases[Outcome::Sold] = 1.0;
         store.add(start + Duration::from_secs(1), reading, BTreeMap::new());
+        let run = RunSettings { run_id: None, lock: StrategyId::Safe, retry: None, mistake: None };
+        store.seconds[0].runs.push((run, RunCounts::default()));
         let (_, drawing) = draw(&store).into_iter().last().unwrap();
-        assert!(drawing.0.contains(">1</text>"), "{}", drawing.0);
+        assert!(drawing.0.contains(">A</text>"), "{}", drawing.0);
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! The events of the live page: each run of a strategy with its result, and resets, faults and
+//! The events of the live page: each run with its result, and resets, faults and
 //! outages.
 
 use std::cmp::Reverse;
@@ -12,9 +12,9 @@ use locklab_report::html::prose;
 
 /// The list, the newest event first. Each line begins with its mark in the charts.
 pub fn render(store: &TimeSeriesStore) -> Markup {
-    let runs = runs::numbered(store).into_iter().rev();
+    let runs = runs::marked(store).into_iter().rev();
     let mut events =
-        Vec::from_iter(runs.map(|(number, run)| (run.ended, number.to_string(), run.describe())));
+        Vec::from_iter(runs.map(|(marker, run)| (run.ended, marker.to_string(), run.describe())));
     events.extend(store.happened.iter().rev().map(|it| (it.at, MARK.to_string(), it.what.clone())));
     events.sort_by_key(|(at, ..)| Reverse(*at));
     let ago = |at: Instant| store.last.as_ref().map_or(0, |(now, _)| (*now - at).as_secs());

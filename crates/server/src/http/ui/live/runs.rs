@@ -1,100 +1,74 @@
-//! Splits the traffic into runs, such as the phases of a load test. The charts mark where each run
-//! begins, and the events give its result.
+//! Splits the traffic into runs, such as load tests and their phases. The charts mark where each
+//! run begins, and the events give its result.
 
 use tokio::time::{Duration, Instant};
 
-use crate::http::ui::{
-    format_thousands,
-    live_data::{alert_rules::mistake_facts, time_series::TimeSeriesStore},
-};
-use locklab_api::scrape::Counts;
-use locklab_locks::wait::RetryPolicy;
+use crate::http::ui::{format_thousands, live_data::time_series::TimeSeriesStore};
 use locklab_report::summary::short;
-use locklab_shop::{
-    outcome::Outcome,
-    strategy::{StrategyId, StrategyMap},
-};
+use locklab_shop::shop::recent_runs::{RunCounts, RunSettings};
 
-/// A strategy's run ends if it is idle for longer than this.
+/// A run without an ID ends if it is idle for longer than this.
 const RUN_GAP: Duration = Duration::from_millis(3_500);
+/// The markers of the latest runs. Numbers would be taken for those of a script's own phases.
+const MARKERS: &str = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 
-/// The purchases of one strategy, without a long gap or a change of its retry policy.
-pub struct Run {
-    strategy: StrategyId,
+/// Purchases with the same settings.
+pub struct Run<'a> {
+    settings: &'a RunSettings,
     /// The times of its first and last sample.
     pub began: Instant,
     pub ended: Instant,
-    counts: Counts,
+    counts: RunCounts,
 }
 
-/// The runs in which a purchase has ended, each with its number, in the order in which they began.
-pub fn numbered(store: &TimeSeriesStore) -> Vec<(usize, Run)> {
-    let mut runs: Vec<Run> = Vec::new();
+/// The latest runs, each with its marker, in the order in which they began.
+pub fn marked(store: &TimeSeriesStore) -> Vec<(char, Run<'_>)> {
+    let mut runs: Vec<Run<'_>> = Vec::new();
     for second in &store.seconds {
-        let mut of_all_servers = StrategyMap::<Option<Counts>>::default();
-        for (_, strategy, counts) in &second.strategies {
-            of_all_servers[*strategy].get_or_insert_default().merge(counts);
-        }
-        for (strategy, counts) in of_all_servers.into_entries() {
-            let Some(counts) = counts else { continue };
-            let latest = runs.iter_mut().rfind(|run| run.strategy == strategy);
-            match latest.filter(|run| run.continues(second.at, &counts)) {
+        let at = second.at;
+        for (settings, counts) in &second.runs {
+            let latest =
+                runs.iter_mut().rev().take(MARKERS.len()).find(|it| it.settings == settings);
+            match latest.filter(|run| settings.run_id.is_some() || at - run.ended <= RUN_GAP) {
                 Some(run) => {
-                    run.ended = second.at;
-                    run.counts.merge(&counts);
+                    run.ended = at;
+                    run.counts = run.counts.combine(*counts, u64::saturating_add);
                 }
-                None => runs.push(Run { strategy, began: second.at, ended: second.at, counts }),
+                None => runs.push(Run { settings, began: at, ended: at, counts: *counts }),
             }
         }
     }
-    (1..).zip(runs.into_iter().filter(|run| run.counts.all() > 0.0)).collect()
+    let older = runs.len().saturating_sub(MARKERS.len());
+    MARKERS.chars().zip(runs.into_iter().skip(older)).collect()
 }
 
-impl Run {
-    /// Whether a sample belongs to this run. Policies that are in use together share one run.
-    fn continues(&self, at: Instant, sample: &Counts) -> bool {
-        let has_changed = self.policies().first().is_some_and(|&prevailing| {
-            sample.policies[prevailing] == 0.0 && sample.policies.values().any(|it| *it > 0.0)
-        });
-        at - self.ended <= RUN_GAP && !has_changed
-    }
-
-    /// Its retry policies, the most used first.
-    fn policies(&self) -> Vec<RetryPolicy> {
-        let mut used = Vec::from_iter(self.counts.policies.iter().filter(|(_, it)| **it > 0.0));
-        used.sort_by(|(_, one), (_, other)| other.total_cmp(one));
-        used.into_iter().map(|(policy, _)| policy).collect()
-    }
-
-    /// Its settings and its result. Backticks mark code.
+impl Run<'_> {
+    /// Its name, its settings and its result. Backticks mark code.
     pub fn describe(&self) -> String {
-        let Self { strategy, counts, .. } = self;
-        let mut text = format!("`lock={}`", strategy.name());
-        if strategy.definition().has_lock() {
-            for policy in self.policies() {
-                text += &format!(" `retry={}`", <&str>::from(policy));
-            }
-        }
-        let [sold, oversold] =
-            [counts.purchases[Outcome::Sold], counts.oversold].map(format_thousands);
-        text += &format!(": {sold} sold, {oversold} oversold");
+        let Self { settings: RunSettings { run_id, lock, retry, mistake }, counts, .. } = self;
+        let mut text = run_id.as_ref().map(|id| format!("{id} with ")).unwrap_or_default();
+        text += &format!("`lock={}`", lock.name());
+        text.extend(retry.map(|it| format!(" `retry={}`", it.name())));
+        text.extend(mistake.map(|it| format!(" `mistake={}`", it.name())));
+        let number = |count: u64| format_thousands(count as f64);
+        text += &format!(": {} sold, {} oversold", number(counts.sold), number(counts.oversold));
         for (count, one, many) in [
-            (counts.purchases[Outcome::Busy], "gave up", "gave up"),
-            (counts.violations, "TTL violation", "TTL violations"),
-            (counts.purchases[Outcome::Fenced], "stale write rejected", "stale writes rejected"),
+            (counts.gave_up, "gave up", "gave up"),
+            (counts.ttl_violations, "TTL violation", "TTL violations"),
+            (counts.stale_writes, "stale write rejected", "stale writes rejected"),
         ] {
-            if count > 0.0 {
-                let what = if count == 1.0 { one } else { many };
-                text += &format!(", {} {what}", format_thousands(count));
+            if count > 0 {
+                text += &format!(", {} {}", number(count), if count == 1 { one } else { many });
             }
         }
-        if counts.retries > 0.0 {
-            text += &format!(", {} retries per purchase", short(counts.retries / counts.all()));
+        if counts.retries > 0 {
+            let mean = short(counts.retries as f64 / counts.purchases as f64);
+            text += &format!(", {mean} retries per purchase");
         }
-        if let Some(ratio) = counts.age.mean().filter(|ratio| *ratio > 1.0) {
-            text += &format!("; the mean hold was {ratio:.1}× the TTL");
+        if counts.ttl_violations > 0 {
+            let ratio = counts.violation_percent as f64 / (100 * counts.ttl_violations) as f64;
+            text += &format!("; a holder whose lease expired took {ratio:.1}× the TTL on average");
         }
-        text.extend(mistake_facts(counts).map(|fact| format!("; {fact}")));
         text
     }
 }
@@ -104,53 +78,54 @@ mod tests {
     use std::collections::BTreeMap;
 
     use super::*;
+    use crate::http::activity::{Activity, FleetActivity};
     use locklab_api::scrape::Scrape;
-    use locklab_shop::strategy::StrategyId;
+    use locklab_shop::{shop::recent_runs::RunTotal, strategy::StrategyId};
 
-    /// The runs of `safe`. In each sample, at its second, one server makes a sale for each policy.
-    fn runs(samples: &[(u64, &[RetryPolicy])]) -> Vec<String> {
+    /// In each sample, at its second, each of two servers sells a unit for each of these run IDs.
+    fn runs(samples: &[(u64, &[&str])]) -> Vec<String> {
         let mut store = TimeSeriesStore::default();
         let start = Instant::now();
         store.add(start, Scrape::default(), BTreeMap::new());
-        let mut servers: BTreeMap<_, Scrape> = BTreeMap::new();
-        for (second, policies) in samples {
-            for (server, policy) in (1..).zip(*policies) {
-                let safe =
-                    &mut servers.entry((server, 0)).or_default().strategies[StrategyId::Safe];
-                safe.purchases[Outcome::Sold] += 1.0;
-                safe.policies[*policy] += 1.0;
-                safe.retries += if *policy == RetryPolicy::Fixed { 4.0 } else { 0.0 };
-                safe.violations += f64::from(*policy == RetryPolicy::Notify);
+        let mut totals: BTreeMap<&str, RunTotal> = BTreeMap::new();
+        for (second, ids) in samples {
+            for id in *ids {
+                let first = totals.len() as u64;
+                let run_id = id.parse().ok();
+                let settings =
+                    RunSettings { run_id, lock: StrategyId::None, retry: None, mistake: None };
+                let new = RunTotal { first, latest: 0, settings, counts: RunCounts::default() };
+                let counts = &mut totals.entry(id).or_insert(new).counts;
+                counts.purchases += 1;
+                counts.sold += 1;
             }
-            store.add(start + Duration::from_secs(*second), Scrape::default(), servers.clone());
+            let process = |server| {
+                let runs = totals.values().cloned().collect();
+                ((server, 0), Activity { runs, ..Activity::default() })
+            };
+            store.add(start + Duration::from_secs(*second), Scrape::default(), BTreeMap::new());
+            let processes = vec![process(1), process(2)];
+            store.add_activity(FleetActivity { processes, ..FleetActivity::default() });
         }
-        let line = |(number, run): &(usize, Run)| format!("{number} {}", run.describe());
-        numbered(&store).iter().map(line).collect()
+        marked(&store).iter().map(|(marker, run)| format!("{marker} {}", run.describe())).collect()
     }
 
     #[test]
-    fn a_gap_or_another_policy_begins_a_run() {
-        let (fixed, notify) = (&[RetryPolicy::Fixed][..], &[RetryPolicy::Notify][..]);
+    fn an_id_separates_runs_even_within_a_second() {
         assert_eq!(
-            runs(&[(1, fixed), (3, fixed), (4, notify), (9, notify), (10, notify)]),
+            runs(&[(1, &["one", "two"]), (2, &["two"]), (30, &["two"])]),
             [
-                "1 `lock=safe` `retry=fixed`: 2 sold, 0 oversold, 4 retries per purchase",
-                "2 `lock=safe` `retry=notify`: 1 sold, 0 oversold, 1 TTL violation",
-                "3 `lock=safe` `retry=notify`: 2 sold, 0 oversold, 2 TTL violations",
+                "A one with `lock=none`: 2 sold, 0 oversold",
+                "B two with `lock=none`: 6 sold, 0 oversold"
             ]
         );
     }
 
     #[test]
-    fn policies_in_use_together_are_one_run() {
-        let (none, jitter) = (RetryPolicy::None, RetryPolicy::Jitter);
+    fn without_an_id_a_gap_begins_a_run() {
         assert_eq!(
-            runs(&[
-                (1, &[none, jitter, jitter]),
-                (2, &[none, none, jitter]),
-                (3, &[jitter, none, jitter])
-            ]),
-            ["1 `lock=safe` `retry=jitter` `retry=none`: 9 sold, 0 oversold"]
+            runs(&[(1, &[""]), (3, &[""]), (9, &[""])]),
+            ["A `lock=none`: 4 sold, 0 oversold", "B `lock=none`: 2 sold, 0 oversold"]
         );
     }
 }

@@ -3,7 +3,7 @@
 
 use tokio::time::Duration;
 
-use super::{advice, time_series::TimeSeriesStore};
+use super::{advice, stuck_locks, time_series::TimeSeriesStore};
 use locklab_api::scrape::{Buckets, Counts, Load};
 use locklab_report::{counted, summary::short};
 use locklab_shop::{bottleneck::CPU_ADVICE, registry::Definition, strategy::Expected};
@@ -88,10 +88,10 @@ pub fn firing_alerts(series_store: &TimeSeriesStore) -> Vec<Alert> {
     // A stuck lock looks like contention, but needs another fix.
     let short = traffic(SHORT_WINDOW).filter(|(id, _)| !stuck.contains(id.name()));
     let short = short.flat_map(|(id, counts)| latency_alerts(id.definition(), &counts));
-    let stuck_alerts = stuck.iter().map(|name| Alert {
+    let stuck_alerts = series_store.stuck_locks.iter().map(|lock| Alert {
         alert: "LockStuck",
-        what: format!("A stuck lock blocks purchases with `lock={name}`"),
-        fix: "Find the lock on the Locks page. Stop its holder, and delete the lock.",
+        what: stuck_locks::describe(lock),
+        fix: stuck_locks::fix(lock),
         severity: Severity::Critical,
     });
     let races = series_store.totals_if(LONG_WINDOW, |is_race| is_race).into_iter();
@@ -137,7 +137,7 @@ fn leases(count: f64) -> String {
 }
 
 /// A clause for each mistake that these purchases specified.
-pub fn mistake_facts(counts: &Counts) -> impl Iterator<Item = String> {
+fn mistake_facts(counts: &Counts) -> impl Iterator<Item = String> {
     let mistakes = counts.mistakes.iter();
     mistakes.map(|(it, count)| format!("{} ran with `mistake={}`", purchases(*count), it.name()))
 }

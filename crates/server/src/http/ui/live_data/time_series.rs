@@ -8,9 +8,17 @@ use std::{
 
 use tokio::time::{Duration, Instant};
 
+use crate::http::{
+    activity::{FleetActivity, ProcessKey},
+    lock_listing::LockReply,
+    multi_process::LOCAL_SERVER,
+};
 use locklab_api::scrape::{Counts, Load, Scrape};
 use locklab_report::summary::short;
-use locklab_shop::strategy::{StrategyId, StrategyMap};
+use locklab_shop::{
+    shop::recent_runs::{RunCounts, RunSettings, RunTotal},
+    strategy::{StrategyId, StrategyMap},
+};
 
 pub const SPAN: Duration = Duration::from_secs(300);
 const EVENTS_MAX: usize = 50;
@@ -28,6 +36,8 @@ pub struct Second {
     pub load: Load,
     /// The added latency of each backend at the later reading, in seconds. No value is 0.
     pub added_latency: BTreeMap<String, f64>,
+    /// The purchases of each run that ended between the two readings, once for each process.
+    pub runs: Vec<(RunSettings, RunCounts)>,
     /// The strategies that this process raced between the two readings.
     raced: Vec<StrategyId>,
 }
@@ -40,13 +50,14 @@ impl Second {
             strategies: Vec::new(),
             load: Load::default(),
             added_latency: BTreeMap::new(),
+            runs: Vec::new(),
             raced: Vec::new(),
         }
     }
 
     /// Whether a purchase made progress or was shed.
     pub fn is_active(&self) -> bool {
-        !self.strategies.is_empty() || !self.load.shed.is_empty()
+        !self.strategies.is_empty() || !self.runs.is_empty() || !self.load.shed.is_empty()
     }
 
     /// Adds what a server has counted between two readings.
@@ -57,12 +68,6 @@ impl Second {
         self.load.add(&before.load, -1.0);
     }
 }
-
-/// The number of this process. Other servers count from 1.
-pub const LOCAL_SERVER: u16 = 0;
-
-/// The number of another server, and the id of its process, which counts from 0 when it starts.
-pub type ProcessKey = (u16, i32);
 
 /// An event that may explain the charts.
 #[derive(Debug, Clone)]
@@ -79,6 +84,10 @@ pub struct TimeSeriesStore {
     /// The last reading of the metrics of this process, and when it was made.
     pub last: Option<(Instant, Scrape)>,
     others: BTreeMap<ProcessKey, Scrape>,
+    /// The latest totals of each server's runs, with the id of its process.
+    run_totals: BTreeMap<u16, (i32, Vec<RunTotal>)>,
+    /// The stuck locks of all processes, as of the latest sample.
+    pub stuck_locks: Vec<LockReply>,
     /// The seconds, the oldest first.
     pub seconds: VecDeque<Second>,
     /// The events, the oldest first.
@@ -111,6 +120,24 @@ impl TimeSeriesStore {
         self.others.extend(others);
         self.expire(at);
         self.last = Some((at, reading));
+    }
+
+    /// Adds the runs and the stuck locks to the latest sample.
+    pub fn add_activity(&mut self, activity: FleetActivity) {
+        self.stuck_locks = activity.stuck_locks();
+        for ((server, pid), activity) in activity.processes {
+            let before = self.run_totals.remove(&server).filter(|(it, _)| *it == pid);
+            let before = before.map(|(_, runs)| runs).unwrap_or_default();
+            let new = activity.runs.iter().map(|run| {
+                let counted = before.iter().find(|it| it.first == run.first);
+                let counted = counted.map(|it| it.counts).unwrap_or_default();
+                (run.settings.clone(), run.counts.combine(counted, u64::saturating_sub))
+            });
+            if let Some(second) = self.seconds.back_mut() {
+                second.runs.extend(new.filter(|(_, counts)| counts.purchases > 0));
+            }
+            self.run_totals.insert(server, (pid, activity.runs));
+        }
     }
 
     /// Adds an empty sample, for a time at which the metrics were not read.

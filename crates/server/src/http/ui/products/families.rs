@@ -1,10 +1,11 @@
 //! Recognizes generated product names, so that one load test does not fill the product list.
 
-use locklab_shop::{shop::recent_products::ListedProduct, strategy::StrategyId};
+use crate::http::activity::RecentProduct;
+use locklab_shop::strategy::StrategyId;
 
 /// Groups products by [`prefix`], in the order of each group's first member.
-pub fn families(products: Vec<ListedProduct>) -> Vec<(String, Vec<ListedProduct>)> {
-    let mut families: Vec<(String, Vec<ListedProduct>)> = Vec::new();
+pub fn families(products: Vec<RecentProduct>) -> Vec<(String, Vec<RecentProduct>)> {
+    let mut families: Vec<(String, Vec<RecentProduct>)> = Vec::new();
     for recent in products {
         let prefix = prefix(&recent.product.to_string()).to_owned();
         match families.iter_mut().find(|(known, _)| *known == prefix) {
