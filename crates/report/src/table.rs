@@ -38,6 +38,9 @@ pub struct Table {
     /// Whether people do not see a column that has only zeros.
     #[serde(skip)]
     pub hides_zeros: bool,
+    /// Whether a terminal moves columns below the others, instead of wrapping short cells.
+    #[serde(skip)]
+    pub keeps_cells_whole: bool,
     /// The column headers, with units.
     pub columns: Vec<String>,
     /// The rows. Each has a cell for each column.
@@ -62,6 +65,7 @@ impl Table {
             is_detail: false,
             keys: 1,
             hides_zeros: false,
+            keeps_cells_whole: false,
             columns,
             rows,
         }
@@ -157,7 +161,7 @@ impl Table {
             group.iter().map(figure).zip(&words).map(|(figure, word)| figure.max(*word)),
         );
         let fits = INDENT + whole.iter().map(|width| width + GAP).sum::<usize>() <= line;
-        if fits && whole != words {
+        if fits && (whole != words || self.keeps_cells_whole) {
             whole
         } else {
             words.iter().take(self.keys).map(|width| (*width).min(line / 3)).collect()
@@ -170,11 +174,12 @@ impl Table {
         cells.map(|it| it.chars().count()).max().unwrap_or(0)
     }
 
-    /// The width that a column needs for its longest word.
+    /// The width that a column needs for what may not be broken.
     fn word_width(&self, column: usize) -> usize {
         let cells = self.rows.iter().filter_map(|row| row.get(column));
         let words = cells.chain([&self.columns[column]]).flat_map(|it| it.split_whitespace());
-        words.map(|word| word.chars().count()).max().unwrap_or(0).min(WORD_MAX)
+        let whole = if self.keeps_cells_whole { self.cell_width(column) } else { 0 };
+        words.map(|word| word.chars().count()).fold(whole, usize::max).min(WORD_MAX)
     }
 
     /// Whether people see a column: one without any value is only in the JSON.

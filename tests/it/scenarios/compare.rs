@@ -220,7 +220,9 @@ async fn text_fits_a_terminal() {
     let output = compare(&[&load[..], &more].concat()).await;
     let text = String::from_utf8(output.stdout).unwrap();
     assert!(text.contains("\n  postgres-optimistic  decorrelated "), "{text}");
-    assert!(text.lines().count() < 70, "{text}");
+    assert!(text.contains("░ lost updates") || text.contains(". lost updates"), "{text}");
+    assert!(text.contains(" slowest 1% ") && !text.contains("fault"), "{text}");
+    assert!(text.lines().count() < 80, "{text}");
     assert!(text.lines().all(|line| line.chars().count() <= 80), "{text}");
 }
 

@@ -85,8 +85,8 @@ fn overview(part: &mut Part, best: &[(CellSamples<'_>, &Series)]) {
     ];
     let title = "Throughput with the best retry policy, and latency of the sales, excluding \
         work (--html FILE has the details)";
-    part.tables
-        .push(Table::new("best", title, &columns, best.iter().map(row).collect()).with_keys(2));
+    let table = Table::new("best", title, &columns, best.iter().map(row).collect()).with_keys(2);
+    part.tables.push(Table { keeps_cells_whole: true, ..table });
     let speeds = best.iter().map(|(of, _)| of.group(&of.name(), |it| it.sold_per_s)).collect();
     part.pictures.push(Picture::bars("Throughput", "units/s", speeds));
 }

@@ -80,6 +80,7 @@ fn time_table(axis: Axis, keys: usize, all: &[Series]) -> Table {
     Table {
         is_detail: rows.len() > TIME_ROWS_MAX,
         hides_zeros: true,
+        keeps_cells_whole: true,
         ..Table::new("time", title, &Vec::from_iter(columns.chain(parts)), rows).with_keys(keys + 1)
     }
 }
