@@ -157,7 +157,7 @@ async fn a_distant_backend_is_named() {
 #[cfg(feature = "slow-tests")]
 async fn a_lack_of_cpu_is_named() {
     let _cpu = reserve(Share::Core).await;
-    for lock in ["atomic", "safe"] {
+    for lock in ["atomic", "safe", "optimistic"] {
         let flags = format!(
             "--lock={lock} --rate=100000 --products=100 --work=0 --duration=200ms --wait=1s"
         );

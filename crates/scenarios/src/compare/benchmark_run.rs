@@ -32,6 +32,7 @@ use locklab_lab_report::RunEntry;
 use locklab_locks::wait::RetryPolicy;
 use locklab_report::LockOutcome;
 use locklab_shop::{
+    bottleneck::Totals,
     measure::{cpu, sample},
     product::Product,
     stock::STOCK_MAX,
@@ -179,12 +180,10 @@ impl Cell {
         let states: Vec<FinalState> =
             stream::iter(audits).buffered(PRODUCTS_AT_ONCE).try_collect().await?;
         let cpu_share = cpu_share(cpu_times, elapsed);
-        let attempts = purchases.totals.purchases + purchases.totals.retries;
-        let attempt_rate = attempts / elapsed.as_secs_f64();
-        let cpu_demand = cpu_share.zip(load.rate).map(|(share, rate)| share * rate / attempt_rate);
         let traffic = Traffic {
             cpu_share,
-            cpu_demand: cpu_demand.filter(|_| attempt_rate >= ATTEMPT_RATE_MIN),
+            cpu_demand: cpu_share
+                .and_then(|it| self.cpu_demand(it, load, &purchases.totals, elapsed)),
             clients_max: harness.config.max_in_flight,
             generator_lag: generator,
             ..Traffic::new(self.lock, load, &arrivals, &purchases)
@@ -223,6 +222,24 @@ impl Cell {
             backends.push(definition.store.into());
         }
         [here, backends.into_iter().map(|backend| lab.cpu(backend)).sum()]
+    }
+
+    /// The share of all cores that the rate would need if no purchase retried.
+    fn cpu_demand(
+        self,
+        share: f64,
+        load: &Load,
+        totals: &Totals,
+        elapsed: Duration,
+    ) -> Option<f64> {
+        let definition = self.lock.definition();
+        let attempts = totals.purchases + totals.retries;
+        // An attempt that finds the lock held costs one round trip of a whole purchase.
+        let round_trips = if definition.has_lock() { definition.round_trips.max(1) } else { 1 };
+        let whole = totals.holds + (attempts - totals.holds) / f64::from(round_trips);
+        let seconds = elapsed.as_secs_f64();
+        let rate = load.rate.filter(|_| attempts / seconds >= ATTEMPT_RATE_MIN)?;
+        Some(share * rate * seconds / whole)
     }
 
     fn summarize(

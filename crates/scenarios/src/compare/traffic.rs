@@ -39,7 +39,7 @@ pub struct Traffic {
     pub backlog_growth: f64,
     /// The share of all cores that Locklab and its embedded servers used.
     pub cpu_share: Option<f64>,
-    /// The share that one attempt per arrival would need. `None` if there were too few to tell.
+    /// The share that the rate would need without retries. `None` if too few attempts tell.
     pub cpu_demand: Option<f64>,
     /// How many arrivals could be pending at once.
     #[serde(skip)]

@@ -137,8 +137,7 @@ impl Run<'_> {
             evidence += &format!(" Its event loop lag was about {lag_share} of each hold.");
         }
         if let Some(demand) = self.load.cpu_demand {
-            evidence +=
-                &format!(" One attempt per arrival needs {} of the cores.", percent(demand));
+            evidence += &format!(" The rate needs {} of the cores.", percent(demand));
         } else if let Some(share) = self.load.cpu_share {
             evidence += &format!(" The cores were {} busy.", percent(share));
         }

@@ -25,7 +25,7 @@ pub struct Load {
     pub dropped: f64,
     /// The share of all cores that was in use, if the generator shares the machine.
     pub cpu_share: Option<f64>,
-    /// The share of all cores that one attempt per arrival would need, from the measured CPU time.
+    /// The share of all cores that the rate would need without retries, from the measured CPU time.
     pub cpu_demand: Option<f64>,
     /// How many processes served the purchases.
     pub processes: Option<f64>,
