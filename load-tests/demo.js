@@ -75,7 +75,7 @@ const SIGNS = { fixed: 1, jitter: -1 };
 
 export const options = {
   tags: { testid: `demo-${Date.now().toString(36)}` },
-  // The idle second between two phases lets /live tell their purchases apart.
+  // A pause between two phases keeps their purchases apart in the charts.
   scenarios: Object.fromEntries(NAMES.map((name, index) => [
     name, { executor: 'constant-vus', vus: 8, startTime: `${10 * index}s`, duration: '8s' },
   ])),
@@ -147,11 +147,13 @@ export function setup() {
 export default function purchase({ run }) {
   const { name, iterationInTest } = exec.scenario;
   if (iterationInTest === 0) {
-    console.log(`${NAMES.indexOf(name) + 1}/${NAMES.length} ${PHASES[name].watch} (${queryOf(name)})`);
+    console.log(`${NAMES.indexOf(name) + 1}/${NAMES.length} ${name}. ${PHASES[name].watch} (${queryOf(name)})`);
   }
   // All VUs buy on the full second, so that their purchases collide.
   sleep(1 - (Date.now() % 1000) / 1000);
-  const response = http.post(`${BASE_URL}/purchase?product=${run}-${name}&${queryOf(name)}`, null, RESPONSES);
+  // /live marks each X-Run-Id as a run of its own.
+  const params = { headers: { 'X-Run-Id': `${run}-${name}` }, ...RESPONSES };
+  const response = http.post(`${BASE_URL}/purchase?product=${run}-${name}&${queryOf(name)}`, null, params);
   if (!check(response, { 'every purchase completed': ({ status }) => status === 200 })) return;
   const reply = response.json();
   const tags = tagsOf(name);

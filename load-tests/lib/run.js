@@ -13,15 +13,25 @@ import { counted } from './text.js';
 // Init code runs once per VU, but fills a SharedArray once per run: all VUs see the same id.
 const [run] = new SharedArray('run', () => {
   const now = Date.now();
-  const madeUp = `${now.toString(36)}-${Math.random().toString(36).slice(2, 8)}`;
-  return [{ id: RUN_ID || madeUp, startedAt: now }];
+  return [{ suffix: `${now.toString(36)}-${Math.random().toString(36).slice(2, 8)}`, startedAt: now }];
 });
+let ownId = RUN_ID || run.suffix;
 
 const START_WITHIN_S = 3600;
 let hasWarned = false;
 
 /** What a summary tells of a trend; k6's default lacks p(99). */
 export const TREND_STATS = ['avg', 'min', 'med', 'max', 'p(95)', 'p(99)'];
+
+/**
+ * The name of the script whose init code is running, such as `oversell-test`. k6 shows it only as the outermost
+ * frame of a stack trace.
+ * @returns {string}
+ */
+function scriptName() {
+  const files = new Error().stack.match(/[\w.-]{1,40}(?=\.[cm]?[jt]s:\d)/g);
+  return files?.pop() ?? 'k6';
+}
 
 /** What `options` of every script has in common, which puts so many products on sale. */
 export function runOptions(products) {
@@ -32,8 +42,9 @@ export function runOptions(products) {
   if (waitS > START_WITHIN_S) {
     throw new Error(`START_AT must be within an hour, not ${waitS} s from now`);
   }
+  ownId = RUN_ID || `${scriptName()}-${run.suffix}`;
   return {
-    tags: { testid: run.id },
+    tags: { testid: ownId },
     summaryTrendStats: TREND_STATS,
     setupTimeout: `${timeoutS + waitS}s`,
     teardownTimeout: `${timeoutS}s`,
@@ -72,7 +83,7 @@ export function requireOwnOptions() {
  */
 export function runId() {
   const { tags } = exec.vu.metrics;
-  if (!tags.testid) tags.testid = run.id;
+  if (!tags.testid) tags.testid = ownId;
   if (!RUN_ID_PATTERN.test(tags.testid)) {
     throw new Error(`the tag testid must be ${RUN_ID_VALID}, not "${tags.testid}"`);
   }

@@ -4,6 +4,7 @@ mod docs_pages;
 mod event_streams;
 mod lessons;
 mod live_page;
+mod load_tests;
 mod lock_pages;
 mod mistakes;
 mod navigation;
