@@ -28,5 +28,5 @@ async fn each_run_and_phase_has_one_marker_with_its_name() {
     let id = unlocked.report["run_id"].as_str().unwrap();
     assert!(runs[1].contains(&format!("{id} with lock=none: 50 sold, 49 oversold")), "{runs:#?}");
     let labels = browser.texts(".charts svg text").await;
-    assert!(('C'..='H').all(|marker| labels.contains(&marker.to_string())), "{labels:?}");
+    assert!(('A'..='H').all(|marker| labels.contains(&marker.to_string())), "{labels:?}");
 }

@@ -310,25 +310,27 @@ fn visible(run: &[(f64, f64)], seconds: f64) -> Vec<(f64, f64)> {
 }
 
 /// A line for each start, and a tick for each mark at the upper edge, where it hides no line. They
-/// get their labels while there is room, the starts first.
+/// get their labels while there is room, the starts first. The label of a start moves a little to
+/// the right to find room.
 fn marks(chart: &Chart, starts: &[(f64, char)], marks: &[(f64, char)]) -> Markup {
     let (bottom, top) = chart.y.pixels;
     let mut labelled: Vec<i32> = Vec::new();
-    let mut label = |x: i32, caption: String, font: &Font| {
-        let has_room = labelled.iter().all(|other| (x - other).abs() >= MARK_GAP_MIN);
-        labelled.extend(has_room.then_some(x));
-        html! { @if has_room { (text(&caption, (x, 8), "middle", font)) } }
+    let mut label = |x: i32, shift_max: i32, letter: char, font: &Font| {
+        let has_room = |x: &i32| labelled.iter().all(|other| (x - other).abs() >= MARK_GAP_MIN);
+        let place = (x..=(x + shift_max).min(chart.x.pixels.1.max(x))).find(has_room);
+        labelled.extend(place);
+        html! { @if let Some(x) = place { (text(&letter.to_string(), (x, 8), "middle", font)) } }
     };
     html! {
         @for (at, letter) in starts {
             @let x = chart.x.at(*at);
             (line(&[(x, top), (x, bottom)], GRID, 1, None))
-            (label(x, letter.to_string(), &BOLD))
+            (label(x, 2 * MARK_GAP_MIN, *letter, &BOLD))
         }
         @for (at, letter) in marks {
             @let x = chart.x.at(*at);
             (line(&[(x, top), (x, top + TICK)], FAINT, 1, None))
-            (label(x, letter.to_string(), &Font { colour: FAINT, ..BOLD }))
+            (label(x, 0, *letter, &Font { colour: FAINT, ..BOLD }))
         }
     }
 }
