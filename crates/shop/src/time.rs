@@ -23,7 +23,7 @@ pub enum Part {
     Locklab,
     /// Waiting for a reply. That includes an atomic update's wait for its row.
     Backend,
-    /// Doing its work.
+    /// At its work.
     Work,
     /// Paused by an injected fault.
     Fault,

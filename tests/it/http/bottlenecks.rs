@@ -166,7 +166,7 @@ async fn a_throttled_process_is_the_cpu() {
 #[ignore = "slow"]
 async fn atomic_updates_of_one_product_may_use_nearly_the_whole_pool() {
     let _cpu = reserve(Share::Core).await;
-    for (limit, connections) in [("--waiter-limit=on", 9), ("--waiter-limit=off", 10)] {
+    for (limit, connections) in [("--waiter-limit=on", 8), ("--waiter-limit=off", 10)] {
         let backends = Backends::with_postgres().await;
         let server = backends.server(&[limit, "--sql-timeout=50s"]);
         server.reset_each(&["hot", "other"], 99).await;

@@ -60,7 +60,8 @@ pub struct SqlStock {
     /// Keeps purchases that no lock has serialized from taking the whole pool for one row.
     pub(crate) admission: Admission,
     /// The same for atomic updates. Each returns its connection after one statement, so a product
-    /// may use all but one: with fewer, a distant database would sell less to more clients.
+    /// may use all but two: one for a transaction that has its row, and one for other products.
+    /// With fewer, a distant database would sell much less to more clients.
     take_admission: Admission,
 }
 
@@ -70,7 +71,7 @@ impl SqlStock {
     pub fn new(client: Arc<SqlClient>, records_max: u32) -> Self {
         Self {
             admission: Admission::new(client.pool_size()),
-            take_admission: Admission::with_further(client.pool_size().saturating_sub(2)),
+            take_admission: Admission::with_further(client.pool_size().saturating_sub(3)),
             client,
             records_max,
             cleanup: Arc::default(),
