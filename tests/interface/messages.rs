@@ -20,6 +20,7 @@ const FOREIGN: &[(&str, &str)] = &[
     // Scripts that run other programs.
     ("crates/embedded/", "--"),
     ("crates/scenarios/src/harness/faults/netns.rs", "--net"),
+    ("crates/server/src/http/lock_listing.rs", "--"),
     // What `check-app` passes to an application, and flags of Bundler, curl, MariaDB, Node and workers.
     ("checkers/check/src/app/testbed/environment.rs", "MYSQL_"),
     ("checkers/check/src/app/testbed/environment.rs", "POSTGRES_"),

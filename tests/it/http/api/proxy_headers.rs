@@ -32,6 +32,7 @@ async fn every_redirect_stays_below_the_path_of_a_proxy() {
     for accept in ["*/*", "text/html"] {
         let race = follow("/races", Method::POST, "/races?lock=atomic", accept).await;
         until("the race has ended", async || server.get(&race).await.json["ended"] == true).await;
+        follow("/races/{id}/cancel", Method::POST, &format!("{race}/cancel"), accept).await;
     }
     for page in ["/docs/README.md", "/docs/deadlock.md", "/docs/scaling.md"] {
         follow("/docs/{page}", Method::GET, page, "text/html").await;

@@ -87,7 +87,7 @@ pub fn state(race: &Race, start: Start) -> Markup {
             @match race.ended() {
                 None => {
                     (PreEscaped(race.drawn()))
-                    form.cancel method="post" action={ "/races/" (race.id) "/cancel" } {
+                    form.cancel method="post" action=(format!("/races/{}/cancel", race.id)) {
                         @if start.needs_form { div.fields { (token()) } }
                         button type="submit" { "Cancel" }
                     }
