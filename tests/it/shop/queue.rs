@@ -327,6 +327,8 @@ async fn unconfirmed_ticket_is_not_busy() {
     let path = "/purchase?product=p&lock=queue&wait=200ms&fault=drop-reply@enqueue";
     server.post(path).await.assert_unavailable();
     server.post_with_key(path, "key").await.assert_unavailable();
+    // Its ticket outlives it a little, and a consumer would answer that with "busy" under the key.
+    tokio::time::sleep(std::time::Duration::from_millis(200)).await;
     redis.release("p").await;
     server.post_with_key("/purchase?product=p&lock=queue", "key").await.assert_outcome("sold");
     assert_sold(&server.audit("p").await, 1);
