@@ -69,7 +69,7 @@ pub struct LockReply {
     pub waiting: u32,
     /// The number of waiters in the backend's queue, across all instances; null if unknown.
     pub queue: Option<u64>,
-    /// The backend's command that frees the lock, whoever holds it; null if none is known.
+    /// The backend's command that frees the lock regardless of owner; null if none is known.
     pub clear_command: Option<String>,
 }
 
