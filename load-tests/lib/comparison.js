@@ -9,7 +9,7 @@ import { cellOf, ms, percent } from './text.js';
 // Each candidate in its turn gets purchases at the same rate, in herds. Arrivals that are spread evenly would
 // hardly ever meet; losers who met once are what waiting is about.
 const EVERY_MS = 500;
-/** The least purchases per second of which two come at the same instant: one alone meets nobody. */
+/** The lowest rate, in purchases per second, at which two buyers arrive together and contend. */
 export const LEAST_RATE = 3;
 /** How many buyers come at the same instant. */
 export const herdOf = (rate) => Math.round(rate * EVERY_MS / 1000);
