@@ -142,31 +142,30 @@ async fn a_wait_for_a_connection_is_pool() {
     assert_eq!(server.metric(given_up).await, 1.0, "a disconnect is not giving up");
 }
 
+/// A busy machine can turn most causes into `cpu`. The two here follow from counts alone.
 #[tokio::test]
 async fn since_limits_the_answer_to_later_purchases_of_the_same_server() {
     let [server, other] = [(); 2].map(|()| Server::start(&[]));
     server.reset("default", 9).await;
-    let holder = server.hold("/purchase?ttl=60s", "work").await;
+    server.reset("free", 9).await;
+    server.post("/purchase?ttl=10m&fault=crash@after-acquire").await;
     for _ in 0..3 {
         server.post("/purchase").await.assert_outcome("busy");
     }
-    holder.resume().await.assert_outcome("sold");
     let before = server.get("/bottleneck?generator=k6").await.json;
-    assert_eq!((&before["purchases"], &before["bottleneck"]["cause"]), (&4.into(), &"lock".into()));
-    assert!(
-        before["bottleneck"]["advice"].as_str().unwrap().contains("`RETRY=notify`"),
-        "{before}"
-    );
+    assert_eq!(before["purchases"], 4, "{before}");
+    assert_eq!(before["bottleneck"]["cause"], "dead_holder", "{before}");
+    assert!(before["bottleneck"]["advice"].as_str().unwrap().contains("`TTL`"), "{before}");
 
     let since = format!("/bottleneck?since={}", before["totals"].as_str().unwrap());
     let idle = server.get(&since).await.json;
     assert_eq!((&idle["purchases"], &idle["time_ms"]), (&0.into(), &Value::Null));
-    server.post("/purchase?delay=20ms").await.assert_outcome("sold");
+    server.post("/purchase?product=free&delay=20ms").await.assert_outcome("sold");
     let healthy = server.get(&format!("{since}&met_target=true")).await.json;
     assert_eq!((&healthy["purchases"], &healthy["bottleneck"]), (&1.into(), &Value::Null));
     assert!(healthy["time_ms"]["work"].as_f64() >= Some(19.999), "{healthy}");
     assert_eq!(healthy["time_ms"]["fault"], 0.0);
-    let lacks_vus = format!("{since}&met_target=false&rate=500&products=500&vus=2&dropped=9");
+    let lacks_vus = format!("{since}&met_target=true&rate=500&products=500&vus=2&dropped=9");
     assert_eq!(server.get(&lacks_vus).await.json["bottleneck"]["cause"], "generator");
 
     for foreign in [other.get(&since).await, server.get(&format!("{since}&lock=fenced")).await] {
