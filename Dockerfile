@@ -11,6 +11,7 @@ WORKDIR /src
 COPY . .
 # Git for Windows checks out symbolic links as text files.
 RUN ln -sfn ../../LICENSE crates/locks/LICENSE \
+    && ln -sfn ../../checkers/docs crates/server/checker-docs \
     && ln -sfn ../../docs crates/server/docs \
     && ln -sfn ../../load-tests/README.md crates/server/load-tests.md
 

@@ -1,21 +1,22 @@
-//! Lists the manual's pages and images for embedding. `docs` and `load-tests.md` are links, so that
-//! `cargo package` includes them.
+//! Lists the manual's pages and images for embedding. `docs`, `checker-docs` and `load-tests.md` are
+//! links, so that `cargo package` includes them.
 
 use std::{error::Error, fmt::Write, fs, path::Path};
 
 fn main() -> Result<(), Box<dyn Error>> {
     let out = std::env::var("OUT_DIR")?;
     let topics_file = Path::new(&out).join("topics.rs");
-    fs::write(&topics_file, topics()?)?;
+    let topics = topics("docs")? + &topics("checker-docs")?;
+    fs::write(&topics_file, format!("topics! {{\n{topics}}}\n"))?;
     println!("cargo::rustc-env=TOPICS_FILE={}", topics_file.display());
     fs::write(Path::new(&out).join("images.rs"), images()?)?;
     Ok(())
 }
 
-/// A call of `topics!` with each section of the manual's index that lists served pages.
-fn topics() -> Result<String, Box<dyn Error>> {
-    println!("cargo::rerun-if-changed=docs/README.md");
-    let index = fs::read_to_string("docs/README.md")?;
+/// The input of `topics!` for each section of a folder's index that lists served pages.
+fn topics(folder: &str) -> Result<String, Box<dyn Error>> {
+    println!("cargo::rerun-if-changed={folder}/README.md");
+    let index = fs::read_to_string(format!("{folder}/README.md"))?;
     let mut topics = String::new();
     for section in index.split("\n## ").skip(1) {
         let topic = section.lines().next().unwrap_or_default();
@@ -24,7 +25,7 @@ fn topics() -> Result<String, Box<dyn Error>> {
             let (name, path) = match link {
                 "../load-tests/README.md" => ("load-tests.md", "load-tests.md".to_owned()),
                 _ if link.starts_with("../") => continue,
-                _ => (link, format!("docs/{link}")),
+                _ => (link, format!("{folder}/{link}")),
             };
             let about = about.replace('`', "");
             writeln!(pages, "{name:?}: {about:?} = {path:?},")?;
@@ -33,7 +34,7 @@ fn topics() -> Result<String, Box<dyn Error>> {
             writeln!(topics, "{topic:?} {{\n{pages}}}")?;
         }
     }
-    Ok(format!("topics! {{\n{topics}}}\n"))
+    Ok(topics)
 }
 
 /// The link and the description of a row such as `| [Title](page.md) | Description. |`.

@@ -126,8 +126,13 @@ impl Interface {
             let variable = name(word, "_");
             let is_pattern = variable.ends_with('_');
             self.variables.iter().any(|it| it == variable || is_pattern && it.starts_with(variable))
-        } else if let Some(link) = word.trim_start_matches('/').strip_prefix("docs/") {
-            has_page(name(link, "-_./#").trim_end_matches('.'))
+        } else if let Some((before, link)) = word.split_once("docs/")
+            && ["", "/", "checkers/"].contains(&before)
+        {
+            // A URL serves both manuals, and a path names its folder.
+            let folders = if before == "/" { vec!["", "checkers/"] } else { vec![before] };
+            let link = name(link, "-_./#").trim_end_matches('.');
+            folders.iter().any(|folder| has_page(folder, link))
         } else if let Some(path) = word.strip_prefix('/') {
             let is_route =
                 path.starts_with(char::is_lowercase) && !FOLDERS.contains(&name(path, ""));
@@ -170,11 +175,11 @@ impl Interface {
 }
 
 /// Whether a link such as `alerts.md#oversold` leads to a page, and to a heading of it.
-fn has_page(link: &str) -> bool {
+fn has_page(folder: &str, link: &str) -> bool {
     let (page, anchor) = link.split_once('#').unwrap_or((link, ""));
     let path = match page {
         "load-tests.md" => root().join("load-tests/README.md"),
-        _ => root().join("docs").join(page),
+        _ => root().join(folder).join("docs").join(page),
     };
     let has_anchor = |text: String| {
         let headings = text.lines().filter_map(|line| line.strip_prefix('#')?.split_once(' '));

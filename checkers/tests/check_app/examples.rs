@@ -113,7 +113,7 @@ async fn exhaustive_each_example_races_until_its_fix_is_applied() {
 #[test]
 fn the_manual_shows_the_start_of_the_expected_report() {
     let expected = repository::read("checkers/recorded/expected/django.txt");
-    let text = repository::read("docs/check-app.md");
+    let text = repository::read("checkers/docs/check-app.md");
     let (sample, _) = text.split_once("```text\n").unwrap().1.split_once("```").unwrap();
     assert!(sample.lines().count() > 10 && expected.starts_with(sample), "{sample}");
 }

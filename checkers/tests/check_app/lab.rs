@@ -53,7 +53,7 @@ async fn assert_verdicts(locks: &[&str], expected: &str) {
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn the_example_of_the_manual_finds_the_oversell() {
-    let page = repository::read("docs/check-app-locks.md");
+    let page = repository::read("checkers/docs/check-app-locks.md");
     let (command, _) = page.split_once("```sh\n").unwrap().1.split_once("```").unwrap();
     let (code, output) = run(shell(&command.replace("naive", "none"))).await;
     assert!(code == 1 && output.contains("both succeeded"), "{output}");
@@ -95,7 +95,7 @@ async fn exhaustive_a_short_ttl_does_not_fail_a_store_that_stops_stale_holders()
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn the_example_of_the_manual_has_the_faults_of_its_table() {
-    let page = repository::read("docs/check-app-locks.md");
+    let page = repository::read("checkers/docs/check-app-locks.md");
     let (command, _) = page.split_once("```sh\n").unwrap().1.split_once("```").unwrap();
     let (code, output) = run(shell(command)).await;
     let faults = known_faults("naive").replace(',', ", ");

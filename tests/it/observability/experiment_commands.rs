@@ -14,7 +14,7 @@ use crate::support::{
     binary::{command, output, text},
     cpu_budget::{Share, reserve},
     polling::until,
-    repository::{files, read, root},
+    repository::{manual_pages, read, root},
 };
 
 /// Runs a script in bash, after the documented setup without Docker.
@@ -84,7 +84,7 @@ async fn documented_clients_do_not_run_without_a_url() {
 /// A name, a pattern or a job number can match a process that the reader started for other work.
 #[test]
 fn documented_commands_signal_only_their_own_processes() {
-    for (path, page) in files("docs", "md") {
+    for (path, page) in manual_pages() {
         for line in page.lines() {
             let words = ["pkill", "killall", "pidof", "kill %"];
             assert!(!words.iter().any(|word| line.contains(word)), "{path}: {line}");

@@ -5,7 +5,7 @@ use crate::support::repository::read;
 /// `make bench-real-bugs` prints these cases, and fails unless it finds the race of each.
 #[test]
 fn the_known_races_are_the_cases_of_their_benchmark() {
-    let page = read("docs/what-a-pass-proves.md");
+    let page = read("checkers/docs/what-a-pass-proves.md");
     let table = read("checkers/benches/real-bugs/cases.tsv");
     let cases: Vec<&str> = table.lines().skip(1).collect();
     for case in &cases {
@@ -16,7 +16,7 @@ fn the_known_races_are_the_cases_of_their_benchmark() {
         let link = format!("https://github.com/{}", report.replace('#', "/issues/"));
         let fixed = if fixed == "-" { "none" } else { fixed };
         let row = format!("| {package} {broken} | [{bug}]({link}) | {fixed} |");
-        assert!(page.contains(&row), "docs/what-a-pass-proves.md lacks {row}");
+        assert!(page.contains(&row), "checkers/docs/what-a-pass-proves.md lacks {row}");
     }
     assert!(read("checkers/README.md").contains(&format!("[{} known races]", cases.len())));
 }

@@ -10,7 +10,7 @@ use std::{
 use locklab_shop::{metrics::exporter, registry::Definition};
 
 use self::imports::{find_cycle, imports};
-use crate::support::repository::{files, package_files, read, root};
+use crate::support::repository::{files, manual_pages, package_files, read, root};
 
 /// The sources of all packages of the program.
 fn sources() -> Vec<(String, String)> {
@@ -194,12 +194,12 @@ fn metric_names_follow_conventions() {
 /// The server embeds the pages that the index lists.
 #[test]
 fn the_index_lists_every_page() {
-    let index = read("docs/README.md");
-    for (path, page) in files("docs", "md") {
-        let name = path.strip_prefix("docs/").unwrap();
+    for (path, page) in manual_pages() {
+        let (folder, name) = path.rsplit_once('/').unwrap();
+        let index = read(&format!("{folder}/README.md"));
         let title = page.lines().next().unwrap().strip_prefix("# ").unwrap();
         let row = format!("\n| [{title}]({name}) | ");
-        assert!(name == "README.md" || index.contains(&row), "docs/README.md lacks {row}");
+        assert!(name == "README.md" || index.contains(&row), "{folder}/README.md lacks {row}");
     }
 }
 
@@ -215,7 +215,7 @@ fn links_resolve() {
         };
         headings.map(anchor).collect()
     };
-    let pages = files("docs", "md").into_iter().map(|(path, _)| path);
+    let pages = manual_pages().into_iter().map(|(path, _)| path);
     let others = [
         "README.md",
         "CHANGELOG.md",
@@ -248,7 +248,7 @@ fn links_resolve() {
 #[test]
 fn no_style_selects_a_heading_of_the_manual() {
     let styles = files("crates/server/src/http/ui", "css");
-    for (page, text) in files("docs", "md") {
+    for (page, text) in manual_pages() {
         for heading in text.lines().filter(|line| line.starts_with("##")) {
             let id = heading.trim_start_matches('#').trim().to_lowercase().replace(' ', "-");
             let rule = format!("#{id} {{");

@@ -10,13 +10,13 @@ use crate::support::{
     browser::Browser,
     locklab_server::Server,
     polling::until,
-    repository::{files, read},
+    repository::{manual_pages, read},
 };
 
 /// The Markdown of each page, by its name on the server. The index is served as `/docs/`.
 fn manual() -> BTreeMap<String, String> {
-    let pages = files("docs", "md").into_iter().filter(|(path, _)| path != "docs/README.md");
-    let pages = pages.map(|(path, text)| (path.replace("docs/", ""), text));
+    let pages = manual_pages().into_iter().filter(|(path, _)| !path.ends_with("README.md"));
+    let pages = pages.map(|(path, text)| (path.rsplit('/').next().unwrap().to_owned(), text));
     pages.chain([("load-tests.md".to_owned(), read("load-tests/README.md"))]).collect()
 }
 
@@ -86,7 +86,8 @@ async fn the_contents_page_shows_the_index() {
     let server = Server::start(&[]);
     let page = html(&server, "/docs/").await;
     let cards = plain(between(&page, "<article>", "</article>")[0]);
-    let index = read("docs/README.md").replace("../load-tests/README.md", "load-tests.md");
+    let index = read("docs/README.md").replace("../load-tests/README.md", "load-tests.md")
+        + &read("checkers/docs/README.md");
     for name in manual().keys() {
         let about = between(&index, &format!("]({name}) | "), " |\n")[0].replace('`', "");
         assert!(cards.contains(&about), "/docs/ lacks the description of {name}: {cards}");

@@ -21,6 +21,11 @@ pub fn read(path: &str) -> String {
     fs::read_to_string(root().join(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
 }
 
+/// The pages of the lab's manual and of the checkers', by their path from the root.
+pub fn manual_pages() -> Vec<(String, String)> {
+    [files("docs", "md"), files("checkers/docs", "md")].concat()
+}
+
 /// Every file below a folder with that extension, by its path from the root.
 pub fn files(folder: &str, extension: &str) -> Vec<(String, String)> {
     let mut folders = vec![root().join(folder)];

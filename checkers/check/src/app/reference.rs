@@ -1,5 +1,5 @@
-//! Generates `docs/check-app-reference.md`, and fails if that page is out of date. A new flag, key,
-//! variable, verdict, anomaly, gap or excuse cannot be left out of it.
+//! Generates `checkers/docs/check-app-reference.md`, and fails if that page is out of date. A new
+//! flag, key, variable, verdict, anomaly, gap or excuse cannot be left out of it.
 
 use std::{collections::BTreeMap, env, fs, iter, net::SocketAddr};
 
@@ -23,7 +23,7 @@ use crate::app::{
     testbed::environment::{Addresses, Environment},
 };
 
-const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/check-app-reference.md");
+const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/check-app-reference.md");
 const TEMPLATE: &str = include_str!("reference.txt");
 /// If this is set, the page is written instead of compared.
 const WRITE: &str = "LOCKLAB_DOCS";
@@ -274,6 +274,6 @@ fn the_reference_is_up_to_date() {
     }
     assert!(
         fs::read_to_string(PAGE).unwrap() == page,
-        "docs/check-app-reference.md is out of date. To rewrite it, set {WRITE}"
+        "checkers/docs/check-app-reference.md is out of date. To rewrite it, set {WRITE}"
     );
 }

@@ -1,10 +1,11 @@
-//! How often the cases' reports differ from their truth, as `docs/what-a-pass-proves.md` publishes it.
+//! How often the cases' reports differ from their truth, as `checkers/docs/what-a-pass-proves.md`
+//! publishes it.
 
 use std::{env, fs};
 
 use crate::case::{Case, Report};
 
-const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/what-a-pass-proves.md");
+const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/what-a-pass-proves.md");
 const HEADING: &str = "| programs | result | cases |\n|---|---|---|\n";
 /// If this is set, the table is written instead of compared.
 const WRITE: &str = "LOCKLAB_DOCS";
@@ -84,7 +85,8 @@ pub fn assert_published(reports: &[(&Case, Report)]) {
     } else {
         assert!(
             published == table,
-            "docs/what-a-pass-proves.md is out of date. To rewrite it, set {WRITE}\n{table}\n{rows:?}"
+            "checkers/docs/what-a-pass-proves.md is out of date. To rewrite it, set {WRITE}\n\
+             {table}\n{rows:?}"
         );
     }
 }

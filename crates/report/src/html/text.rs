@@ -31,9 +31,11 @@ fn with_code(text: &str, plain: impl Fn(&str) -> Markup) -> Markup {
 fn render_word(word: &str) -> Markup {
     let (before, rest) = word.split_at(usize::from(word.starts_with('(')));
     let (name, after) = rest.split_at(rest.trim_end_matches([' ', '.', ',', ':', ';', ')']).len());
+    // The server has the pages of both manuals under `/docs/`.
+    let served = name.trim_start_matches("checkers/");
     let is_flag = name.strip_prefix("--").is_some_and(|it| it.starts_with(char::is_lowercase));
     html! {
-        @if is_guide(name) { (before) a href={ "/" (name) } { (name) } (after) }
+        @if is_guide(served) { (before) a href={ "/" (served) } { (name) } (after) }
         @else if is_flag { (before) code.flag { (name) } (after) }
         @else { (word) }
     }
@@ -76,6 +78,7 @@ mod tests {
             ("`a<b` and `c", "<code>a&lt;b</code> and `c"),
             ("add --expect=listed.", "add <code class=\"flag\">--expect=listed</code>."),
             ("(docs/a-b.md#c).", "(<a href=\"/docs/a-b.md#c\">docs/a-b.md#c</a>)."),
+            ("checkers/docs/a.md", "<a href=\"/docs/a.md\">checkers/docs/a.md</a>"),
             ("`docs/a.md --b`", "<code>docs/a.md --b</code>"),
             ("docs/\"><b>.md docs/../a.md -- é(", "docs/&quot;&gt;&lt;b&gt;.md docs/../a.md -- é("),
         ] {

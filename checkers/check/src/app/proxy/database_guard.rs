@@ -1,7 +1,7 @@
 //! Keeps the user's commands out of the other databases on the server of `--db-server`.
 //!
 //! It guards against mistakes, such as a fixed name in a dump or in the settings.
-//! docs/check-app-security.md says what it cannot see.
+//! checkers/docs/check-app-security.md says what it cannot see.
 
 mod references;
 #[cfg(test)]

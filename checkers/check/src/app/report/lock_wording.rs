@@ -21,7 +21,7 @@ use crate::{
     },
 };
 
-pub(super) const GUIDE: &str = "docs/check-app-locks.md";
+pub(super) const GUIDE: &str = "checkers/docs/check-app-locks.md";
 pub(super) const DEFINITION: &str = "a key counts as a lock if one operation or its job creates and \
     deletes it, and it keeps a second client out in between. A key that another request deletes, or \
     that is left to expire, does not count";

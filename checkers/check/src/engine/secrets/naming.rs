@@ -4,8 +4,8 @@ use std::iter;
 
 use super::index::WINDOW;
 
-/// A field whose name contains one of these holds a secret. docs/check-app-security.md has all
-/// three lists.
+/// A field whose name contains one of these holds a secret. checkers/docs/check-app-security.md
+/// has all three lists.
 pub(super) const SECRET_STEMS: [&str; 13] = [
     "accesskey",
     "apikey",

@@ -63,7 +63,7 @@ macro_rules! topics {
     };
 }
 
-// `build.rs` writes the call from the manual's index, `docs/README.md`.
+// `build.rs` writes the call from `docs/README.md` and `checkers/docs/README.md`.
 include!(env!("TOPICS_FILE"));
 
 fn pages() -> impl Iterator<Item = &'static ManualPage> {

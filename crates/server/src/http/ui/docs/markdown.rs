@@ -134,11 +134,14 @@ fn plain_text(events: &[Event<'_>]) -> String {
 
 /// The target of a link on this server. `None` for a file of the repository that is not served.
 fn served_link(link: &str) -> Option<String> {
-    if let Some(anchor) = link.strip_prefix("../load-tests/README.md") {
-        return Some(format!("load-tests.md{anchor}"));
+    if !link.starts_with("../") {
+        return Some(link.to_owned());
     }
-    let link = link.strip_prefix("../docs/").unwrap_or(link);
-    (!link.starts_with("../")).then(|| link.to_owned())
+    let path = link.trim_start_matches("../");
+    match path.strip_prefix("load-tests/README.md") {
+        Some(anchor) => Some(format!("load-tests.md{anchor}")),
+        None => path.trim_start_matches("checkers/").strip_prefix("docs/").map(str::to_owned),
+    }
 }
 
 /// The id of a heading, by the same rules as on GitHub.
@@ -159,9 +162,11 @@ mod tests {
     #[test]
     fn only_served_pages_are_linked() {
         let links = "[a](../README.md) [b](http.md) [c](../docs/http.md) \
-                     [d](../load-tests/README.md#x)";
+                     [d](../load-tests/README.md#x) [e](../checkers/docs/check.md) \
+                     [f](../../docs/http.md) [g](../checkers/README.md)";
         let expected = "<p>a <a href=\"http.md\">b</a> <a href=\"http.md\">c</a> \
-                        <a href=\"load-tests.md#x\">d</a></p>\n";
+                        <a href=\"load-tests.md#x\">d</a> <a href=\"check.md\">e</a> \
+                        <a href=\"http.md\">f</a> g</p>\n";
         assert_eq!(render(links, false).html, expected);
     }
 

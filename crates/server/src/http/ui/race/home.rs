@@ -17,7 +17,7 @@ use crate::http::{
 use locklab_report::html::highlight;
 
 const TITLE: &str = "Watch locks fail, and find races";
-const CHECK_APP_PAGE: &str = include_str!("../../../../docs/check-app.md");
+const CHECK_APP_PAGE: &str = include_str!("../../../../checker-docs/check-app.md");
 const K6_COMMANDS: &str = "\
 k6 run load-tests/oversell-test.js
 # PASS: 1 of 1 sold, none oversold
