@@ -262,7 +262,7 @@ fn is_pause_timeout(comparison: &Comparison<'_>, difference: &Difference) -> boo
     comparison.reruns.controls.iter().any(|control| control.outcome.errors.get(role) == Some(error))
 }
 
-/// The serial values of such a cell may share a part by accident, as compressed sessions do.
+/// The serial values of such a cell may share a part by accident.
 /// Case: `excuse-random_value`.
 fn is_random_value(comparison: &Comparison<'_>, difference: &Difference) -> bool {
     let Difference::Data(diff) = difference else { return false };

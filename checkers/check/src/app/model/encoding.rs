@@ -4,7 +4,10 @@
 
 use std::io::Read;
 
-use base64::{Engine, prelude::BASE64_STANDARD};
+use base64::{
+    Engine,
+    prelude::{BASE64_STANDARD, BASE64_URL_SAFE_NO_PAD},
+};
 use flate2::read::{GzDecoder, ZlibDecoder};
 
 /// A shorter value may look encoded by chance.
@@ -49,6 +52,12 @@ pub(crate) fn decode(value: &str) -> Option<String> {
             content(BASE64_STANDARD.decode(value.replace(['\r', '\n'], "")).ok()?, true)
         }),
     }
+}
+
+/// Whether a word has compressed data between its dots, as the sessions of Django and Flask do.
+pub(crate) fn is_compressed(word: &str) -> bool {
+    let mut parts = word.split('.').filter_map(|part| BASE64_URL_SAFE_NO_PAD.decode(part).ok());
+    parts.any(|bytes| inflate(&bytes).is_some())
 }
 
 /// The header, and the content of the compressed stream after it. A checksum rules out chance.

@@ -12,7 +12,7 @@ use crate::app::{
     },
     model::{
         clock::{self, Clock},
-        tokens,
+        encoding, tokens,
     },
 };
 
@@ -123,14 +123,16 @@ impl Learner<'_> {
         if let Some(time) = self.learn_time(words) {
             return time;
         }
-        let parts = columns(words, tokens::numbers).filter(|it| it.len() > 1);
+        // What compressed values share is an accident, which lasts for a few similar ids.
+        let is_compressed = encoding::is_compressed(words[0]);
+        let parts = columns(words, tokens::numbers).filter(|it| it.len() > 1 && !is_compressed);
         if let Some(parts) = parts.filter(|it| varies_only(it, |it| tokens::is_number(it))) {
             let part =
                 |(index, it): (usize, &Vec<&str>)| self.learn_word(it, &format!("{place} {index}"));
             return Token::Numbers(parts.iter().enumerate().map(part).collect());
         }
-        let is_number = words.iter().all(|it| tokens::is_number(it));
-        let (prefix, suffix) = if is_number { ("", "") } else { tokens::affixes(words) };
+        let is_whole = is_compressed || words.iter().all(|it| tokens::is_number(it));
+        let (prefix, suffix) = if is_whole { ("", "") } else { tokens::affixes(words) };
         let cores: Vec<&str> =
             words.iter().map(|it| &it[prefix.len()..it.len() - suffix.len()]).collect();
         let at = self.variables.add(&cores, place.to_owned(), self.is_in_key);

@@ -2,7 +2,10 @@
 
 use std::{io::Write, sync::Arc};
 
-use base64::{Engine, prelude::BASE64_STANDARD};
+use base64::{
+    Engine,
+    prelude::{BASE64_STANDARD, BASE64_URL_SAFE_NO_PAD},
+};
 use flate2::{Compression, write::ZlibEncoder};
 use rand::{RngExt, SeedableRng, rngs::SmallRng};
 
@@ -16,6 +19,7 @@ use crate::app::{
         clock::Clock,
         encoding,
         table::{Change, Table},
+        tokens,
     },
     project::ignored_data::Ignored,
 };
@@ -144,6 +148,28 @@ fn a_time_hides_no_lost_update_at_any_size_or_in_any_encoding() {
         let lost = differences(row(1, 20.555_5));
         assert!(lost.len() == 1 && lost[0].len() < 5_000, "encoder {index}: {lost:?}");
     }
+}
+
+#[test]
+fn what_compressed_sessions_share_by_accident_is_not_compared() {
+    let session = |order: u64| {
+        let hash = hex::encode(SmallRng::seed_from_u64(1).random::<[u8; 32]>());
+        let json = format!(r#"{{"backend":"auth.EmailBackend","hash":"{hash}","order":{order}}}"#);
+        let stream = &compressed(json.as_bytes())[b"header".len()..];
+        format!(".{}", BASE64_URL_SAFE_NO_PAD.encode(stream))
+    };
+    let mut accidents = 0;
+    for order in 1..200 {
+        let sessions = [order, order + 2, order + 4].map(session);
+        let (prefix, _) = tokens::affixes(&[&sessions[0], &sessions[1]]);
+        accidents += usize::from(!sessions[2].starts_with(prefix));
+        let [one, two, run] = sessions.map(|it| format!("sessions|1|{it}:signature"));
+        assert_eq!(differences([&[&one], &[&two]], &[&run]), NONE, "order {order}");
+    }
+    assert!(accidents > 0);
+    let labelled =
+        differences([&["orders|1|paid-eJxa"], &["orders|1|paid-eJyb"]], &["orders|1|open-eJzc"]);
+    assert_eq!(labelled.len(), 1);
 }
 
 #[test]
