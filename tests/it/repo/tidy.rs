@@ -280,7 +280,8 @@ fn documents_name_real_files() {
         "docs/watching.md",
         "load-tests/README.md",
     ] {
-        let text = read(document);
+        // A link is relative to its document, and `links_resolve` follows it.
+        let text = read(document).replace("](", "](./");
         for word in text.split(|c: char| c.is_whitespace() || "`()[],;|'\"<#".contains(c)) {
             let word = word.trim_end_matches(['.', ':']);
             let is_path = [

@@ -87,7 +87,7 @@ async fn the_contents_page_shows_the_index() {
     let page = html(&server, "/docs/").await;
     let cards = plain(between(&page, "<article>", "</article>")[0]);
     let index = read("docs/README.md").replace("../load-tests/README.md", "load-tests.md")
-        + &read("checkers/docs/README.md");
+        + read("checkers/docs/README.md").as_str();
     for name in manual().keys() {
         let about = between(&index, &format!("]({name}) | "), " |\n")[0].replace('`', "");
         assert!(cards.contains(&about), "/docs/ lacks the description of {name}: {cards}");

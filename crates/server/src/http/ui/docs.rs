@@ -26,7 +26,7 @@ use locklab_api::{
 const QUERY_MAX: usize = 200;
 
 /// The pages whose tables define terms and strategies.
-const DEFINING_PAGES: [&str; 2] = ["glossary.md", "strategies.md"];
+const DEFINING_PAGES: [&str; 3] = ["check-glossary.md", "glossary.md", "strategies.md"];
 
 /// A page of the manual.
 struct ManualPage {
