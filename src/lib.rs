@@ -2,7 +2,7 @@
 //! `crates/api`, and the pages are in `crates/server`.
 //!
 //! Locklab sells limited stock under the lock that each request specifies, and detects overselling
-//! from recorded evidence. `docs/architecture.md` has the map of the packages, the path of a
+//! from recorded evidence. `crates/README.md` has the map of the packages, the path of a
 //! request, and the invariants.
 
 mod checkers;

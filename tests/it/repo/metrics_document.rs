@@ -42,14 +42,10 @@ and [alerts](alerts.md) need a 1 s scrape interval.
 | [Where the time went](bottlenecks.md) | `locklab_purchase_time_seconds_total` | all |
 | Lock wait, and waiters | `locklab_lock_wait_seconds`, `locklab_lock_waiters` | locks, row locks, `queue` |
 | Hold time | `locklab_lock_hold_seconds` | locks, row locks, `queue` |
-| Locklab's own delay in a hold | `locklab_lock_hold_lag_seconds` | locks, row locks |
+| [Locklab's own delay](overload.md#locklabs-own-delay) in a hold | `locklab_lock_hold_lag_seconds` | locks, row locks |
 | Load on the lock service | `locklab_lock_attempts_total` | locks |
 
 The share of failed attempts is not contention: each retry raises it, and a wait in a queue does not.
-
-Locklab's own delay is the part of a hold in which the holder was ready to continue, but waited for the CPU. It is an
-estimate: the sampled `locklab_event_loop_lag_seconds`, once for each step that the holder waited for. `/live` and the
-overview draw it beside the hold time. The wait before a purchase or a retry starts is `locklab_scheduler_wait_seconds`.
 
 ## Label values
 
