@@ -24,7 +24,7 @@ use crate::{
 pub enum Tested {
     /// Purchases collided, or an atomic write has no lock to test.
     Yes,
-    /// No purchase met another.
+    /// No purchase met another while there was stock.
     NoOverlap,
     /// Nothing kept the purchases apart, and yet no update was lost.
     RaceMissed,
@@ -50,7 +50,10 @@ pub(super) fn judge(
     if has_raced {
         return Tested::Yes;
     }
-    let latest = traces.iter().flat_map(events).map(|it| (it.event.at_ns, it.origin.lock)).max();
+    // Times of other machines, or from before a reboot, are not comparable.
+    let clock = history.last().map(|record| &*record.clock);
+    let recent = traces.iter().flat_map(events).filter(|it| Some(it.origin.clock) == clock);
+    let latest = recent.map(|it| (it.event.at_ns, it.origin.lock)).max();
     let Some(Ok(strategy)) = latest.map(|(_, lock)| lock.parse::<StrategyId>()) else {
         return Tested::Unknown;
     };
@@ -111,7 +114,7 @@ impl<'t, 'a> Trial<'t, 'a> {
         };
         let has_conflict =
             || self.has_outcome(Outcome::Conflict) || orders.iter().any(|it| reads(it) > 1);
-        if records.iter().any(|record| record.contended == Some(true))
+        if self.has_contention_for_stock()
             || self.has_outcome(Outcome::Fenced)
             || is_versioned && has_conflict()
         {
@@ -129,6 +132,19 @@ impl<'t, 'a> Trial<'t, 'a> {
         let has_overlap = self.has_write_during_another_order();
         let has_one_clock = records.iter().all(|record| record.clock == records[0].clock);
         (has_overlap || has_one_clock).then_some(has_overlap)
+    }
+
+    /// Purchases that arrive after the last unit is sold write nothing, even under a broken lock.
+    fn has_contention_for_stock(&self) -> bool {
+        let mut all = self.orders.iter().flat_map(|order| events(order));
+        let last_sale = all.find(|it| matches!(it.event.kind, EventKind::Written { stock: 0, .. }));
+        let is_late = |record: &Record| {
+            let start = record.events.iter().find(|it| matches!(it.kind, EventKind::Invoke { .. }));
+            start.zip(last_sale).is_some_and(|(start, sale)| {
+                record.clock == sale.origin.clock && start.at_ns > sale.event.at_ns
+            })
+        };
+        self.records.iter().any(|record| record.contended == Some(true) && !is_late(record))
     }
 
     /// Whether a write was sent between the start and the end of another order on its machine. An

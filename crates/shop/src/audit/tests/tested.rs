@@ -74,6 +74,8 @@ fn a_lock_needs_a_contended_purchase() {
         // It waited for something else, such as a connection.
         assert_eq!(tested(lock, meanwhile(lock)), Tested::NoOverlap, "{lock}");
         assert_eq!(tested(lock, contended(lock)), Tested::Yes, "{lock}");
+        let after_the_last_sale = Record { contended: Some(true), ..later(lock) };
+        assert_eq!(tested(lock, after_the_last_sale), Tested::NoOverlap, "{lock}");
     }
     assert_eq!(tested("fenced", loser("fenced", 30, Outcome::Fenced)), Tested::Yes);
 }
@@ -156,6 +158,13 @@ fn an_incomplete_history_can_show_a_collision_but_not_its_absence() {
     assert_eq!(judge(&SOLD_OUT, &[later("safe")], 1).tested, Tested::Unknown);
     assert_eq!(judge(&SOLD_OUT, &[winner("safe"), later("safe")], 9).tested, Tested::Unknown);
     assert_eq!(judge(&SOLD_OUT, &[contended("safe")], 9).tested, Tested::Yes);
+}
+
+#[test]
+fn a_longer_uptime_does_not_make_a_strategy_the_latest() {
+    let before_reboot = Record { clock: "another".into(), ..later("none") };
+    let history = [before_reboot, Record { contended: Some(true), ..winner("safe") }];
+    assert_eq!(judge(&SOLD_OUT, &history, 2).tested, Tested::Yes);
 }
 
 #[test]
