@@ -42,7 +42,7 @@ pub struct RunArgs {
 pub enum Expect {
     /// Pass if the product is not oversold
     Exact,
-    /// Pass if the product is oversold and Locklab's audit detects the oversell
+    /// Pass if Locklab's audit detects an oversell or a lost update
     Oversell,
     /// Pass if each strategy gives its documented result. For example, `--lock none` is expected to
     /// oversell

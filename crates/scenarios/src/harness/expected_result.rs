@@ -264,8 +264,7 @@ pub fn judge(part: &mut Part, guarantee: Guarantee, race: &Race, runs: &[Run]) {
         }
         // Buyers gave up before they had bought the units that were put back.
         Guarantee::Oversell
-            if Guarantee::listed(race) == Guarantee::Oversell
-                && runs.iter().all(|run| !run.oversold)
+            if runs.iter().all(|run| !run.oversold)
                 && runs.iter().any(|run| run.lost_updates > 0 && !is_exact(run)) =>
         {
             let expected = "a sale is overwritten, and the audit detects the lost update";
