@@ -79,7 +79,7 @@ impl Point {
         let rate = load.rate.filter(|_| takes_turns).unwrap_or(f64::NAN);
         let pool = [definition.backend, definition.store.into()]
             .into_iter()
-            .find(|it| *it != Backend::Redis);
+            .find(|it| matches!(it, Backend::Postgres | Backend::MySql));
         let point = Self {
             load,
             purchases: latencies.len(),
