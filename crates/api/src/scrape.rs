@@ -44,9 +44,6 @@ const SERVER_METRICS: &[(&Definition, Read<Scrape>)] = &[
     (&clients::BACKEND_UP, |it, labels, value| {
         it.up.insert(labels.get("backend").to_owned(), value > 0.0);
     }),
-    (&clients::POOL_WAIT, |it, labels, value| {
-        it.pool_waits.entry(labels.get("backend").to_owned()).or_default().read(labels, value);
-    }),
     (&def::ADDED_LATENCY, |it, labels, value| {
         it.added_latency.insert(labels.get("backend").to_owned(), value);
     }),
@@ -321,8 +318,6 @@ pub struct Scrape {
     /// Whether each server answered when it was last asked.
     pub up: BTreeMap<String, bool>,
     pub circuits: BTreeMap<String, String>,
-    /// How long requests waited for a connection of each pool, in seconds.
-    pub pool_waits: BTreeMap<String, Buckets>,
     /// The added latency of each backend, in seconds. No value is 0.
     pub added_latency: BTreeMap<String, f64>,
     /// The strategies with a stuck lock.
