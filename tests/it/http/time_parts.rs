@@ -142,6 +142,19 @@ async fn a_wait_for_a_connection_is_pool() {
     assert_eq!(server.metric(given_up).await, 1.0, "a disconnect is not giving up");
 }
 
+#[tokio::test]
+async fn a_lock_without_a_ttl_stays_a_dead_holder() {
+    let server = Server::start(&[]);
+    let path = "/purchase?lock=naive&ttl=1ms";
+    server.post(&format!("{path}&fault=crash@between-setnx-and-expire")).await.with_status(500);
+    for _ in 0..20 {
+        server.post(path).await.assert_outcome("busy");
+    }
+    let found = &server.get("/bottleneck?lock=naive").await.json["bottleneck"];
+    assert_eq!(found["cause"], "dead_holder", "{found}");
+    assert!(found["advice"].as_str().unwrap().contains("`/locks`"), "{found}");
+}
+
 /// A busy machine can turn most causes into `cpu`. The two here follow from counts alone.
 #[tokio::test]
 async fn since_limits_the_answer_to_later_purchases_of_the_same_server() {

@@ -7,7 +7,7 @@ use super::{
 };
 use crate::{
     strategy::{
-        Exclusion,
+        Exclusion, Expected,
         server::{Backend, Store},
     },
     time::{Blocker, Obstacle, Part},
@@ -183,6 +183,11 @@ impl Run<'_> {
                  trip."
             ),
             Cause::BackendErrors => "Check the backend. Locklab's log has the errors.".to_owned(),
+            Cause::DeadHolder if self.strategy.expected == Expected::OversellsOrSticks => format!(
+                "The lock may have no TTL. Clear it on Locklab's page `/locks`, and use {}, which \
+                 sets the lock and its TTL in one command.",
+                option("lock=safe")
+            ),
             Cause::DeadHolder if self.strategy.renews_leases || !self.strategy.has_redis_lock() => {
                 format!("The lock stays until it expires. Lower {}.", option("ttl"))
             }

@@ -172,7 +172,7 @@ impl StuckLocks {
 }
 
 /// Whether a purchase crashed after it had created its lock, and before it set the TTL.
-fn lacks_ttl(receipt: &Receipt) -> bool {
+pub(super) fn lacks_ttl(receipt: &Receipt) -> bool {
     let Some(Failure::Backend { error, .. }) = &receipt.failure else { return false };
     matches!(error, BackendError::Crashed { step: Step::BetweenSetnxAndExpire })
 }

@@ -7,7 +7,7 @@ use enum_map::{EnumMap, enum_map};
 use parking_lot::Mutex;
 use tokio::time::{Duration, Instant};
 
-use super::Shop;
+use super::{Shop, stuck_locks::lacks_ttl};
 use crate::{
     order::{
         Order,
@@ -24,6 +24,8 @@ use locklab_locks::wait::stopwatch::{Stopwatch, Wait};
 const LEFT_BEHIND_MAX: usize = 64;
 /// For how long after their end: a purchase that has met one may wait for this long.
 const WAIT_MAX: Duration = Duration::from_secs(60);
+/// Stands for the TTL of a lock that has none.
+const NO_TTL: Duration = Duration::from_hours(24 * 365);
 
 /// What one purchase needs to know of the others, to explain its waits.
 #[derive(Default)]
@@ -83,7 +85,7 @@ impl Accounts {
         self.left_behind.lock().retain(|lock| lock.product != *product);
     }
 
-    fn note_crash(&self, order: &Order) {
+    fn note_crash(&self, order: &Order, ttl: Duration) {
         let now = Instant::now();
         let place = order.strategy.definition().lock_place();
         let mut locks = self.left_behind.lock();
@@ -92,7 +94,7 @@ impl Accounts {
                 locks.remove(0);
             }
             let product = product.clone();
-            locks.push(LeftBehind { place, product, since: now, until: now + order.ttl });
+            locks.push(LeftBehind { place, product, since: now, until: now + ttl });
         }
     }
 
@@ -182,7 +184,7 @@ impl Shop {
             receipt.gave_up = obstacle(receipt, is_contended, has_dead_holder);
         }
         if receipt.has_crashed() && self.lock_outlives_holder(order) {
-            self.accounts.note_crash(order);
+            self.accounts.note_crash(order, if lacks_ttl(receipt) { NO_TTL } else { order.ttl });
         }
     }
 
