@@ -95,7 +95,8 @@ fn action(held: &LockReply, requires_token: bool) -> Markup {
                 p {
                     "Locklab cannot tell whether the holder of " code { (held.name) } " is still \
                      working. Stop the holder first, or two clients can hold the lock at once. Then \
-                     run this command, with the address and the credentials of your backend:"
+                     reload this page. Only if it still shows " (held.holder_id()) ", run this \
+                     command, with the address and the credentials of your backend:"
                 }
                 (ui::code_block("sh", command))
             }
