@@ -35,7 +35,7 @@ pub enum Tested {
     OneProcess,
     /// No overlap put the purchases' mistake to the test.
     MistakeNotExposed,
-    /// The history is empty or incomplete, and shows no collision.
+    /// The history is empty or incomplete, and shows no collision, or not which strategy ran last.
     Unknown,
 }
 
@@ -50,11 +50,7 @@ pub(super) fn judge(
     if has_raced {
         return Tested::Yes;
     }
-    // Times of other machines, or from before a reboot, are not comparable.
-    let clock = history.last().map(|record| &*record.clock);
-    let recent = traces.iter().flat_map(events).filter(|it| Some(it.origin.clock) == clock);
-    let latest = recent.map(|it| (it.event.at_ns, it.origin.lock)).max();
-    let Some(Ok(strategy)) = latest.map(|(_, lock)| lock.parse::<StrategyId>()) else {
+    let Some(Ok(strategy)) = latest_strategy(traces).map(str::parse::<StrategyId>) else {
         return Tested::Unknown;
     };
     let trial = Trial::of(strategy.definition(), history, traces);
@@ -79,6 +75,18 @@ pub(super) fn judge(
             _ => Tested::Unknown,
         },
     }
+}
+
+/// `None` unless all clocks agree: times of other machines, or of another boot, are not comparable.
+fn latest_strategy<'a>(traces: &Traces<'a>) -> Option<&'a str> {
+    let mut latest = BTreeMap::new();
+    for TracedEvent { origin, event, .. } in traces.iter().flat_map(events) {
+        let seen = (event.at_ns, origin.lock);
+        let known = latest.entry(origin.clock).or_insert(seen);
+        *known = seen.max(*known);
+    }
+    let mut locks = latest.into_values().map(|(_, lock)| lock);
+    locks.next().filter(|first| locks.all(|lock| lock == *first))
 }
 
 /// The purchases under one strategy.

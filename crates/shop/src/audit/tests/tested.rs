@@ -164,7 +164,7 @@ fn an_incomplete_history_can_show_a_collision_but_not_its_absence() {
 fn a_longer_uptime_does_not_make_a_strategy_the_latest() {
     let before_reboot = Record { clock: "another".into(), ..later("none") };
     let history = [before_reboot, Record { contended: Some(true), ..winner("safe") }];
-    assert_eq!(judge(&SOLD_OUT, &history, 2).tested, Tested::Yes);
+    assert_eq!(judge(&SOLD_OUT, &history, 2).tested, Tested::Unknown);
 }
 
 #[test]
