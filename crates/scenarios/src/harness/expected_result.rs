@@ -461,6 +461,10 @@ mod tests {
             let run = Run::new("none", &tally, json!({ "ok": ok }), Vec::new());
             assert_eq!(result(Guarantee::Oversell, &unlocked, &[run]), expected);
         }
+        // `--skip-row-lock` breaks a strategy that is listed as safe.
+        let row_lock = Race { lock: StrategyId::PostgresRow, ..race() };
+        let run = Run::new("postgres-row", &tally, json!({ "ok": false }), Vec::new());
+        assert_eq!(result(Guarantee::Oversell, &row_lock, &[run]), CheckResult::Passed);
     }
 
     #[test]
