@@ -94,9 +94,12 @@ fn action(held: &LockReply, requires_token: bool) -> Markup {
                 h2 { "Clear the lock" }
                 p {
                     "Locklab cannot tell whether the holder of " code { (held.name) } " is still \
-                     working. Stop the holder first, or two clients can hold the lock at once. Then \
-                     reload this page. Only if it still shows " (held.holder_id()) ", run this \
-                     command, with the address and the credentials of your backend:"
+                     working. Stop the holder first, or two clients can hold the lock at once."
+                }
+                p {
+                    "This command frees the lock for any holder. Note the current one, "
+                    (held.holder_id()) ", and run the command only if this page shows the same one \
+                     after you have stopped it. Add the address and the credentials of your backend."
                 }
                 (ui::code_block("sh", command))
             }
