@@ -149,8 +149,8 @@ impl Table {
         column_groups
     }
 
-    /// The minimum widths of the first columns of a group. Other cells wrap before the name of a row
-    /// is broken, and before a figure with its range is, as long as their words still fit.
+    /// The minimum widths of the first columns of a group. If there is room, they keep each figure
+    /// with its range in one line. Otherwise they keep words whole, or at least the name of a row.
     fn minimum_widths(&self, group: &[usize], line: usize) -> Vec<usize> {
         let words = Vec::from_iter(group.iter().map(|&column| self.word_width(column)));
         let figure = |&column: &usize| {
@@ -160,11 +160,12 @@ impl Table {
         let whole = Vec::from_iter(
             group.iter().map(figure).zip(&words).map(|(figure, word)| figure.max(*word)),
         );
-        let fits = INDENT + whole.iter().map(|width| width + GAP).sum::<usize>() <= line;
-        if fits && (whole != words || self.keeps_cells_whole) {
-            whole
-        } else {
-            words.iter().take(self.keys).map(|width| (*width).min(line / 3)).collect()
+        let fits = |widths: &&Vec<usize>| {
+            INDENT + widths.iter().map(|width| width + GAP).sum::<usize>() <= line
+        };
+        match [&whole, &words].into_iter().find(fits) {
+            Some(widths) => widths.clone(),
+            None => words.iter().take(self.keys).map(|width| (*width).min(line / 3)).collect(),
         }
     }
 
@@ -282,6 +283,19 @@ mod tests {
             let mut kept = cause.split(' ').chain(["830 (813 to 950)"]);
             assert!(kept.all(|it| text.contains(it)), "{text}");
             assert!(text.lines().all(|line| line.chars().count() <= WIDTH), "{text}");
+        }
+    }
+
+    #[test]
+    fn no_word_is_broken_at_any_width() {
+        let columns = "strategy|retry|rate|sold/s|failed|contention|p50 ms|p99 ms|max ms|cause";
+        let row = "safe-postgres|fixed|400|314|5.0%|84%|936|10015|10036|the retry delay";
+        let rows = vec![row.split('|').map(str::to_owned).collect()];
+        let table = with_heads(&Vec::from_iter(columns.split('|')), rows).with_keys(3);
+        for width in 50..=120 {
+            let text = format!("{table:width$}");
+            let mut words = [columns, row].into_iter().flat_map(|it| it.split(['|', ' ']));
+            assert!(words.all(|word| text.contains(word)), "{width}:\n{text}");
         }
     }
 
