@@ -6,7 +6,7 @@
 # LOCKLAB_ALLOWED_HOSTS keeps web pages out that have a name of their own lead to 127.0.0.1.
 # The build needs BuildKit: the default since Docker 23, DOCKER_BUILDKIT=1 before.
 
-FROM rust:1.95-bookworm AS build
+FROM rust:1.100-bookworm AS build
 WORKDIR /src
 COPY . .
 # Git for Windows checks out symbolic links as text files.

@@ -77,7 +77,7 @@ jobs:
     runs-on: ${{ matrix.machine }}
     timeout-minutes: 60
     # The oldest glibc that the program is to run with is that of this image.
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     steps:
       - uses: actions/checkout@v7
       - run: make install-build
@@ -96,8 +96,8 @@ jobs:
     strategy:
       matrix:
         include:
-          - {machine: ubuntu-24.04, container: "rust:1.95-bookworm"}
-          - {machine: ubuntu-24.04-arm, container: "rust:1.95-bookworm"}
+          - {machine: ubuntu-24.04, container: "rust:1.100-bookworm"}
+          - {machine: ubuntu-24.04-arm, container: "rust:1.100-bookworm"}
           - {machine: macos-15}
           - {machine: macos-15-intel}
     runs-on: ${{ matrix.machine }}
@@ -128,7 +128,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v6
-        with: {node-version: 24}
+        with: {node-version: 26}
       - uses: actions/download-artifact@v8
         with: {pattern: packages-*, merge-multiple: true, path: target/packages}
       - run: packaging/pack-npm && mkdir dist && mv target/packages/*.whl dist

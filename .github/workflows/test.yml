@@ -26,11 +26,11 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     container: &debian
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       # --privileged: tests make networks and file systems of their own.
       # --init: the runner's first process reaps no orphans, so killed servers would never disappear.
       # --cgroupns: under cgroup v2, a nested Docker cannot set limits below a group that has processes.
-      options: &options --privileged --init --cgroupns=host
+      options: --privileged --init --cgroupns=host
     steps:
       - &checkout
         uses: actions/checkout@v7
@@ -52,7 +52,7 @@ jobs:
       - run: .ci/run
 
   daily:
-    if: &is-daily github.event.schedule == '23 3 * * *' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag'
+    if: github.event.schedule == '23 3 * * *' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag'
     strategy:
       fail-fast: false
       matrix:
@@ -84,20 +84,6 @@ jobs:
     timeout-minutes: 60
     container: *debian
     steps: *stage
-
-  # The oldest supported Rust: `rust-version` in Cargo.toml.
-  oldest-rust:
-    if: *is-daily
-    runs-on: ubuntu-24.04
-    timeout-minutes: 45
-    container:
-      image: rust:1.94-bookworm
-      options: *options
-    steps:
-      - *checkout
-      - *prepare
-      - uses: Swatinem/rust-cache@v2
-      - run: make test
 
   # `make compose-check` does without the images that the compose file names. This job uses them.
   compose:

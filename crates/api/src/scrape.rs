@@ -6,7 +6,7 @@ use std::{
     str::FromStr,
 };
 
-use enum_map::{EnumArray, EnumMap};
+use enum_map::{Enum, EnumMap};
 use strum::VariantArray;
 
 use locklab_locks::{clients::metrics as clients, fault, metrics::Definition};
@@ -87,14 +87,14 @@ const STRATEGY_METRICS: &[(&Definition, Read<Counts>)] = &[
 ];
 
 /// Adds the value of a series to the sum for its label.
-fn add_to<K: EnumArray<f64> + FromStr>(sums: &mut EnumMap<K, f64>, label: &str, value: f64) {
+fn add_to<K: Enum + FromStr>(sums: &mut EnumMap<K, f64>, label: &str, value: f64) {
     if let Ok(key) = label.parse() {
         sums[key] += value;
     }
 }
 
 /// Adds other sums to these this many times.
-fn add_all<K: EnumArray<f64>>(sums: &mut EnumMap<K, f64>, other: &EnumMap<K, f64>, factor: f64) {
+fn add_all<K: Enum>(sums: &mut EnumMap<K, f64>, other: &EnumMap<K, f64>, factor: f64) {
     sums.values_mut().zip(other.values()).for_each(|(sum, value)| *sum += factor * value);
 }
 

@@ -13,7 +13,7 @@ use std::{
 
 use futures_util::future::join_all;
 use nix::unistd::Pid;
-use parking_lot::{Mutex, const_mutex};
+use parking_lot::Mutex;
 use tokio::{
     io::{AsyncBufReadExt, BufReader},
     process::{ChildStdin, ChildStdout, Command},
@@ -115,7 +115,7 @@ kill -KILL $server
 type StdinHandle = Mutex<Option<ChildStdin>>;
 
 /// The guards that this process has started, each with whether it has ended.
-static GUARDS: Mutex<Vec<(Weak<StdinHandle>, watch::Receiver<bool>)>> = const_mutex(Vec::new());
+static GUARDS: Mutex<Vec<(Weak<StdinHandle>, watch::Receiver<bool>)>> = Mutex::new(Vec::new());
 
 /// A guard and its server. Both end when this is dropped.
 #[derive(Debug)]

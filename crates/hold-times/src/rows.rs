@@ -12,7 +12,7 @@ use super::{
 };
 
 /// In order of preference: beside the first three, a comma may be part of a number.
-pub(super) const DELIMITERS: [u8; 4] = [b'\t', b';', b'|', b','];
+pub(super) const DELIMITERS: [u8; 4] = *b"\t;|,";
 /// The delimiter of a list with one value per line. Decoded text never contains it.
 pub(super) const NO_DELIMITER: u8 = 0;
 /// The sample ends after about this many cells or bytes, which bounds its memory and time.

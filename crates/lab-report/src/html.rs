@@ -4,7 +4,7 @@ mod advice;
 mod comparison;
 mod race;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 pub use self::advice::Advice;
 use self::race::View;
@@ -49,7 +49,7 @@ pub fn advice_page(results: &LabReport, advice: &Advice) -> String {
 /// Renders what a race's page shows first: each strategy's verdict, timeline, explanation and
 /// commands.
 #[must_use]
-pub fn race_summary(results: &LabReport) -> Markup {
+pub fn race_summary(results: &LabReport) -> Html {
     html! {
         @if let Some(answer) = &results.report.answer { p.verdict.not-passed { (prose(answer)) } }
         (scope(results))
@@ -65,14 +65,14 @@ pub fn race_verdicts(results: &LabReport) -> String {
 
 /// Renders the numbers and evidence of a race, folded, for a served page.
 #[must_use]
-pub fn race_details(results: &LabReport) -> Markup {
+pub fn race_details(results: &LabReport) -> Html {
     let (raced, others) = partition(results);
     race::details(results, &raced, &others, true)
 }
 
 /// Renders a race without its commands and playback.
 #[must_use]
-pub fn race_preview(results: &LabReport) -> Markup {
+pub fn race_preview(results: &LabReport) -> Html {
     race::summary(results, &partition(results).0, View::Preview)
 }
 
@@ -85,13 +85,13 @@ pub fn strategy_colours() -> String {
     rules.collect()
 }
 
-fn verdict_card(results: &LabReport) -> Markup {
+fn verdict_card(results: &LabReport) -> Html {
     // The cards of a race show the outcomes.
     let has_cards = partition(results).0.iter().any(|part| !part.is_detail);
     verdict::card(&results.report, &if has_cards { Vec::new() } else { results.headlines() })
 }
 
-fn scope(results: &LabReport) -> Markup {
+fn scope(results: &LabReport) -> Html {
     html! { @if let Some(scope) = results.scope() { p.verdict.not-passed { (prose(&scope)) } } }
 }
 

@@ -9,7 +9,7 @@ use std::{
     sync::{Arc, LazyLock},
 };
 
-use enum_map::{EnumArray, EnumMap};
+use enum_map::{Enum, EnumMap};
 use metrics::{Counter, Gauge, Histogram, Key, Label, Level, Metadata, NoopRecorder, Recorder};
 
 /// The recorder that series are registered with: an exporter, or the no-op [`NOWHERE`].
@@ -91,7 +91,7 @@ impl Definition {
     }
 
     /// One counter for each value of the label `name`.
-    pub fn counters<V: EnumArray<Counter> + Into<&'static str>>(
+    pub fn counters<V: Enum + Into<&'static str>>(
         &self,
         registry: &Registry,
         labels: &[Pair],
@@ -101,7 +101,7 @@ impl Definition {
     }
 
     /// One gauge for each value of the label `name`.
-    pub fn gauges<V: EnumArray<Gauge> + Into<&'static str>>(
+    pub fn gauges<V: Enum + Into<&'static str>>(
         &self,
         registry: &Registry,
         labels: &[Pair],
@@ -111,7 +111,7 @@ impl Definition {
     }
 
     /// One histogram for each value of the label `name`.
-    pub fn histograms<V: EnumArray<Histogram> + Into<&'static str>>(
+    pub fn histograms<V: Enum + Into<&'static str>>(
         &self,
         registry: &Registry,
         labels: &[Pair],

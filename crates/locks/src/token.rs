@@ -24,7 +24,7 @@ pub struct Tag(u32);
 impl Tag {
     /// The 32-bit FNV-1a hash of the scope, a space and the name.
     pub(crate) fn new(scope: &str, name: &Name) -> Self {
-        let bytes = scope.bytes().chain([b' ']).chain(name.as_str().bytes());
+        let bytes = scope.bytes().chain(*b" ").chain(name.as_str().bytes());
         Self(
             bytes.fold(0x811c_9dc5, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(16_777_619)),
         )

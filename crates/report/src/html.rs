@@ -20,7 +20,7 @@ pub use self::{
     text::{is_guide, linked, prose, strategies},
 };
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{LockOutcome, Picture, Timeline, svg, svg::narrow};
 
@@ -34,7 +34,7 @@ pub fn colour(outcome: LockOutcome) -> &'static str {
 
 /// A chart with its title. A timeline also gets a text alternative, because its data is in no
 /// table.
-pub fn card(picture: &Picture) -> Markup {
+pub fn card(picture: &Picture) -> Html {
     html! {
         figure {
             figcaption { (svg::title(picture)) }
@@ -52,7 +52,7 @@ pub fn card(picture: &Picture) -> Markup {
 /// Renders a timeline at this width and at phone width; the browser shows one of them. Adds
 /// playback buttons and an event log.
 #[must_use]
-pub fn timeline(timeline: &Timeline, pixel_width: i32) -> Markup {
+pub fn timeline(timeline: &Timeline, pixel_width: i32) -> Html {
     html! {
         figure.timeline {
             figcaption { (timeline.title) }
@@ -66,7 +66,7 @@ pub fn timeline(timeline: &Timeline, pixel_width: i32) -> Markup {
 }
 
 /// The playback buttons. A script on served pages reveals them.
-pub fn player(title: &str) -> Markup {
+pub fn player(title: &str) -> Html {
     html! {
         div.player hidden {
             button type="button" { "Play" }
@@ -78,7 +78,7 @@ pub fn player(title: &str) -> Markup {
 }
 
 /// A collapsible event log of a timeline.
-pub fn moments(timeline: &Timeline) -> Markup {
+pub fn moments(timeline: &Timeline) -> Html {
     html! {
         details.moments {
             summary { "Event log" }

@@ -14,7 +14,7 @@ pub use self::{
     timeline::draw as narrow,
 };
 
-use maud::Markup;
+use maud::Html;
 
 use self::shapes::WIDTH;
 use super::picture::Picture;
@@ -25,7 +25,7 @@ const FEW_LANES: usize = 6;
 const FEW_LANES_WIDTH: i32 = 620;
 
 /// Draws a picture as SVG.
-pub fn svg(picture: &Picture) -> Markup {
+pub fn svg(picture: &Picture) -> Html {
     match picture {
         Picture::Timeline(timeline) if timeline.lanes.len() <= FEW_LANES => {
             timeline::draw(timeline, FEW_LANES_WIDTH)

@@ -220,7 +220,6 @@ async fn stores() -> ((Redis, MySql), Vec<StockDriver>) {
 #[tokio::test]
 async fn all_stores_behave_the_same() {
     let (_servers, drivers) = stores().await;
-    // An async closure makes rustc 1.95 panic here when it compiles what has changed.
     join_all(drivers.into_iter().map(|mut it| async move {
         for (position, (operation, expected)) in TABLE.iter().enumerate() {
             let mut result = it.execute(*operation).await;

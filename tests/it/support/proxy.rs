@@ -328,7 +328,7 @@ async fn forward(
         let text = String::from_utf8_lossy(&chunk[..length]).into_owned();
         let is_held = match &*rules.borrow() {
             Rule::HoldAt(at, others) => {
-                let others = || others.fetch_update(Relaxed, Relaxed, |left| left.checked_sub(1));
+                let others = || others.try_update(Relaxed, Relaxed, |left| left.checked_sub(1));
                 text.contains(at.as_str()) && others().is_err()
             }
             Rule::HoldReplyTo(at) => {

@@ -2,7 +2,7 @@
 
 use std::{sync::mpsc, thread};
 
-use parking_lot::{Mutex, const_mutex};
+use parking_lot::Mutex;
 use tokio::{runtime, task};
 
 /// Starts a shared fixture on a runtime of its own, because it outlives each test's runtime.
@@ -24,7 +24,7 @@ pub struct ServerPool<T>(Mutex<Vec<T>>);
 
 impl<T: Clone + Send + 'static> ServerPool<T> {
     pub const fn new() -> Self {
-        Self(const_mutex(Vec::new()))
+        Self(Mutex::new(Vec::new()))
     }
 
     /// Borrows a server exclusively. The borrower must clean up what the previous test left.

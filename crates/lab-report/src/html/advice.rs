@@ -1,6 +1,6 @@
 //! The report of `locklab advise`: the card of `/which`, the user's answers, and the folded rest.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use locklab_report::{
     Part, Report, Table,
@@ -26,7 +26,7 @@ pub struct Advice {
     pub command: String,
 }
 
-pub(super) fn render(report: &Report, advice: &Advice) -> Markup {
+pub(super) fn render(report: &Report, advice: &Advice) -> Html {
     let table = |id: &str| report.find_part("recommendation")?.find_table(id);
     let rulings = RULINGS.into_iter().filter_map(|id| report.find_part(id));
     let is_test =
@@ -52,13 +52,13 @@ pub(super) fn render(report: &Report, advice: &Advice) -> Markup {
 }
 
 /// The code, whose table has a row for each line, under the name of its language.
-fn source(table: &Table) -> Markup {
+fn source(table: &Table) -> Html {
     let lines: Vec<&str> = table.rows.iter().map(|row| cell(row, 0)).collect();
     code_block(cell(&table.columns, 0), &lines.join("\n"))
 }
 
 /// The limits and risks. A row that only names a guide is a button.
-fn notes(table: &Table) -> Markup {
+fn notes(table: &Table) -> Html {
     let (guides, rows): (Vec<_>, Vec<_>) =
         table.rows.iter().partition(|row| is_guide(cell(row, 1)));
     html! {
@@ -70,7 +70,7 @@ fn notes(table: &Table) -> Markup {
 }
 
 /// The user's answers, what was assumed, and the command line.
-fn case(table: &Table, advice: &Advice) -> Markup {
+fn case(table: &Table, advice: &Advice) -> Html {
     html! {
         aside.case {
             h2 { "Your case" }

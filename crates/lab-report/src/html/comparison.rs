@@ -1,7 +1,7 @@
 //! The report of `locklab compare`: the winner, a ranking by throughput or the charts of a sweep,
 //! and the folded rest.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::verdict_card;
 use crate::LabReport;
@@ -18,7 +18,7 @@ use locklab_shop::strategy::StrategyId;
 /// The width of a sweep's chart, in pixels. Two fit side by side.
 const CHART_WIDTH: i32 = 470;
 
-pub(super) fn render(results: &LabReport) -> Markup {
+pub(super) fn render(results: &LabReport) -> Html {
     let report = &results.report;
     let per_strategy: Vec<&Part> = report.parts.iter().filter(|part| part.is_detail).collect();
     let comparison = report.find_part("comparison");
@@ -46,7 +46,7 @@ pub(super) fn render(results: &LabReport) -> Markup {
     }
 }
 
-fn sweep(part: &Part) -> Markup {
+fn sweep(part: &Part) -> Html {
     let cards = |is_shown: fn(&&Picture) -> bool| {
         html! { @for picture in part.pictures.iter().filter(is_shown) { (card(picture)) } }
     };
@@ -77,11 +77,11 @@ fn sweep(part: &Part) -> Markup {
     }
 }
 
-fn table(part: &Part, id: &str) -> Markup {
+fn table(part: &Part, id: &str) -> Html {
     html! { @if let Some(table) = part.find_table(id) { (render_table(table)) } }
 }
 
-fn time_charts(part: &Part) -> Markup {
+fn time_charts(part: &Part) -> Html {
     html! {
         div.sweep-charts {
             @for picture in &part.pictures {
@@ -95,7 +95,7 @@ fn time_charts(part: &Part) -> Markup {
 }
 
 /// A chart that fits beside another one, and the same for a phone.
-fn half_width(caption: &Markup, draw: impl Fn(i32) -> Markup) -> Markup {
+fn half_width(caption: &Html, draw: impl Fn(i32) -> Html) -> Html {
     html! {
         figure {
             figcaption { (caption) }
@@ -112,7 +112,7 @@ fn has_range(points: &[(f64, f64)]) -> bool {
 
 /// Draws the rows of strategy, retry policy, throughput, latency, failures and attempts as bars.
 /// Strategies that can oversell, or did, are apart from the others: their speed is no merit.
-fn ranking(report: &Report, table: &Table) -> Markup {
+fn ranking(report: &Report, table: &Table) -> Html {
     let failure = |name: &str| -> Option<LockOutcome> {
         let outcomes = report.parts.iter().filter_map(|part| part.locks.get(name));
         outcomes.copied().max().filter(|outcome| !outcome.is_right())

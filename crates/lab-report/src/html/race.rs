@@ -7,7 +7,7 @@ mod explanation;
 
 use std::collections::BTreeSet;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use self::commands::Protocol;
 use crate::{LabReport, Run, strategy_names::sentence};
@@ -56,7 +56,7 @@ fn mistake_of(part: &Part) -> Option<Mistake> {
 }
 
 /// Renders these parts side by side. Their timelines share one time axis and play together.
-pub fn summary(results: &LabReport, parts: &[&Part], view: View) -> Markup {
+pub fn summary(results: &LabReport, parts: &[&Part], view: View) -> Html {
     let all = StrategyRace::all(results, parts);
     let timelines = all.iter().flat_map(|raced| &raced.timelines);
     let duration_ns = timelines.map(|it| it.until_ns.saturating_sub(it.from_ns)).max().unwrap_or(0);
@@ -76,7 +76,7 @@ pub fn verdicts(results: &LabReport, parts: &[&Part]) -> String {
 
 /// Renders the details of these parts, and the `others` parts. A file unfolds them if only they
 /// explain why a check did not pass.
-pub fn details(results: &LabReport, parts: &[&Part], others: &[&Part], is_served: bool) -> Markup {
+pub fn details(results: &LabReport, parts: &[&Part], others: &[&Part], is_served: bool) -> Html {
     let report = &results.report;
     let is_unexplained = report.result() != CheckResult::Passed && report.answer.is_none();
     html! {
@@ -201,7 +201,7 @@ impl<'a> StrategyRace<'a> {
     }
 
     /// What the strategy is, and its name.
-    fn heading(&self) -> Markup {
+    fn heading(&self) -> Html {
         let name = self.strategy.name();
         html! {
             (self.title())
@@ -209,7 +209,7 @@ impl<'a> StrategyRace<'a> {
         }
     }
 
-    fn card(&self, duration_ns: u64, view: View) -> Markup {
+    fn card(&self, duration_ns: u64, view: View) -> Html {
         let (class, verdict) = self.verdict();
         html! {
             section.raced aria-label=(self.title()) {
@@ -230,14 +230,14 @@ impl<'a> StrategyRace<'a> {
     }
 
     /// A purchase with a mistake does not follow the strategy's protocol, so it gets the fix instead.
-    fn commands(&self) -> Markup {
+    fn commands(&self) -> Html {
         match mistake_of(self.part) {
             Some(mistake) => html! { div.commands { h3 { "The fix" } p { (mistake.fix()) } } },
             None => self.protocol().draw(),
         }
     }
 
-    fn figures(&self, duration_ns: u64) -> Markup {
+    fn figures(&self, duration_ns: u64) -> Html {
         html! {
             @for it in &self.timelines {
                 @let it = Timeline { until_ns: it.from_ns.saturating_add(duration_ns), ..it.clone() };
@@ -322,11 +322,11 @@ impl<'a> StrategyRace<'a> {
     }
 
     /// Units sold and stock, with the time of each sale, so that the player can count along.
-    fn count(&self) -> Markup {
+    fn count(&self) -> Html {
         // If the race is about the wait, sales matter only if they went wrong.
         let is_right = self.outcome().is_some_and(LockOutcome::is_right);
         let is_about_wait = is_right && self.wait().is_some();
-        let Some(run) = self.run.filter(|_| !is_about_wait) else { return Markup::default() };
+        let Some(run) = self.run.filter(|_| !is_about_wait) else { return Html::default() };
         let after_ns = self.timelines.iter().take(1).flat_map(|timeline| {
             let marks = timeline.lanes.iter().flat_map(|lane| &lane.marks);
             let sold = marks.filter(|mark| [SOLD, TOO_MUCH].contains(&mark.letter));

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::text::linked;
 use crate::{Check, CheckResult, Part, Report, sentence::sentence_keeping, subject::Subject};
@@ -11,7 +11,7 @@ use crate::{Check, CheckResult, Part, Report, sentence::sentence_keeping, subjec
 const INLINE_CHARS_MAX: usize = 16;
 
 /// Renders the expected and observed result of each check of a part.
-pub fn checks(report: &Report, part: &Part) -> Markup {
+pub fn checks(report: &Report, part: &Part) -> Html {
     let subject = report.subject();
     let mut checks: Vec<&Check> = part.checks.iter().collect();
     // The checks of an experiment tell its story in order.
@@ -32,7 +32,7 @@ pub fn checks(report: &Report, part: &Part) -> Markup {
     }
 }
 
-fn describe(report: &Report, check: &Check) -> Markup {
+fn describe(report: &Report, check: &Check) -> Html {
     let Check { claim, seen, fix, .. } = check;
     let sentence = |text: &str| linked(&sentence_keeping(&report.identifiers, text));
     let trial = claim.label.as_ref().filter(|_| report.subject() == Subject::UserCode);
@@ -49,7 +49,7 @@ fn describe(report: &Report, check: &Check) -> Markup {
 }
 
 /// How many checks passed.
-pub fn tally(report: &Report) -> Markup {
+pub fn tally(report: &Report) -> Html {
     html! { span class=(class(report.result(), report.subject())) { (report.passed()) } }
 }
 

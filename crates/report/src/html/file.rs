@@ -1,6 +1,6 @@
 //! The frame of a report file: its head, the site's header, the environment and the raw data.
 
-use maud::{DOCTYPE, Markup, PreEscaped, html};
+use maud::{DOCTYPE, Html, html};
 use serde::Serialize;
 
 use super::{
@@ -24,7 +24,7 @@ pub fn page(report: &Report) -> String {
 
 /// The page of a report with another body, and with `data` as its JSON.
 #[must_use]
-pub fn page_with(report: &Report, body: &Markup, data: &impl Serialize) -> String {
+pub fn page_with(report: &Report, body: &Html, data: &impl Serialize) -> String {
     Frame { has_tally: false, has_result_in_title: true, style: "" }.page(report, body, data)
 }
 
@@ -42,9 +42,10 @@ pub struct Frame<'a> {
 impl Frame<'_> {
     /// The page of a report with this body, and with `data` as its JSON.
     #[must_use]
-    pub fn page(self, report: &Report, body: &Markup, data: &impl Serialize) -> String {
+    pub fn page(self, report: &Report, body: &Html, data: &impl Serialize) -> String {
         let icon = format!("data:image/svg+xml,{}", ICON.trim_end().replace('#', "%23"));
-        let guides = Guides::linked_from(body);
+        let body = body.clone().into_string();
+        let guides = Guides::linked_from(&body);
         let page = html! {
             (DOCTYPE)
             html lang="en" {
@@ -57,7 +58,7 @@ impl Frame<'_> {
                         @if self.has_result_in_title { ": " (short_result(report)) }
                     }
                     link rel="icon" href=(icon);
-                    style { (PreEscaped([STYLE, self.style, include_str!("file.css")].concat())) }
+                    style { (Html::from_already_escaped([STYLE, self.style, include_str!("file.css")].concat())) }
                 }
                 body {
                     header.top {
@@ -69,7 +70,7 @@ impl Frame<'_> {
                             h1 { "locklab " (report.scenario) }
                             @if self.has_tally { (tally(report)) }
                         }
-                        (guides.relink(body))
+                        (guides.relink(&body))
                         (fold("Environment", &environment(report)))
                         (fold("Raw data", &raw(data)))
                         (guides.render())
@@ -90,7 +91,7 @@ fn short_result(report: &Report) -> &'static str {
     }
 }
 
-fn environment(report: &Report) -> Markup {
+fn environment(report: &Report) -> Html {
     let unknown = || "unknown".to_owned();
     let seed = report.seed.map_or_else(|| "none".to_owned(), |seed| seed.to_string());
     let Host { system, processor, cores, memory_mib } = report.host.clone();
@@ -115,7 +116,7 @@ fn environment(report: &Report) -> Markup {
 
 /// The whole report as JSON, in a script element that is not run. A `<` in its texts could end that
 /// element, so each is written as an escape.
-fn raw(report: &impl Serialize) -> Markup {
+fn raw(report: &impl Serialize) -> Html {
     let json = serde_json::to_string(report).map(|json| json.replace('<', "\\u003c"));
     html! {
         @match json {
@@ -127,7 +128,7 @@ fn raw(report: &impl Serialize) -> Markup {
                     ". To read it in the browser's console, run "
                     code { "JSON.parse(document.getElementById('report').textContent)" } "."
                 }
-                script type="application/json" id="report" { (PreEscaped(json)) }
+                script type="application/json" id="report" { (Html::from_already_escaped(json)) }
             }
             Err(error) => p { "Cannot serialize the report as JSON: " (error) },
         }

@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, sync::OnceLock};
 
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 
 /// Renders the page with this file name as self-contained HTML, with relative links to other pages.
 type Manual = fn(&str) -> Option<String>;
@@ -18,26 +18,26 @@ pub fn set_manual(manual: Manual) {
 pub(super) struct Guides(BTreeMap<String, String>);
 
 impl Guides {
-    pub(super) fn linked_from(result: &Markup) -> Self {
+    pub(super) fn linked_from(result: &str) -> Self {
         Self::load(result, |name| MANUAL.get().and_then(|manual| manual(name)))
     }
 
-    fn load(result: &Markup, manual: Manual) -> Self {
-        let links = result.0.split(" href=\"/docs/").skip(1);
+    fn load(result: &str, manual: Manual) -> Self {
+        let links = result.split(" href=\"/docs/").skip(1);
         let names = links.filter_map(|link| link.split(['#', '"']).next());
         Self(names.filter_map(|name| Some((name.to_owned(), manual(name)?))).collect())
     }
 
     /// Points the result's links to the manual at the embedded guides.
-    pub(super) fn relink(&self, result: &Markup) -> Markup {
-        replace_links(&result.0, |target| match target.strip_prefix("/docs/") {
+    pub(super) fn relink(&self, result: &str) -> Html {
+        replace_links(result, |target| match target.strip_prefix("/docs/") {
             Some(page) => self.link(page).unwrap_or_default(),
             None => href(target),
         })
     }
 
     /// The guides. The stylesheet shows one only while a link points into it.
-    pub(super) fn render(&self) -> Markup {
+    pub(super) fn render(&self) -> Html {
         html! {
             @for (name, page) in &self.0 {
                 section.guide.panel id=(name) {
@@ -50,7 +50,7 @@ impl Guides {
     }
 
     /// Prefixes a guide's ids with its name, and unlinks what only a server has.
-    fn scoped(&self, name: &str, page: &str) -> Markup {
+    fn scoped(&self, name: &str, page: &str) -> Html {
         let page = page.replace(" id=\"", &format!(" id=\"{name}:"));
         replace_links(&page, |target| match target {
             _ if target.starts_with("https://") => href(target),
@@ -74,7 +74,7 @@ fn href(target: &str) -> String {
 }
 
 /// Replaces each `href` attribute. A user's text cannot pass for one, as its quotes are escaped.
-fn replace_links(html: &str, attribute: impl Fn(&str) -> String) -> Markup {
+fn replace_links(html: &str, attribute: impl Fn(&str) -> String) -> Html {
     let mut replaced = String::new();
     let mut rest = html;
     while let Some((before, link)) = rest.split_once(" href=\"")
@@ -83,7 +83,7 @@ fn replace_links(html: &str, attribute: impl Fn(&str) -> String) -> Markup {
         replaced.extend([before, &attribute(target)]);
         rest = after;
     }
-    PreEscaped(replaced + rest)
+    Html::from_already_escaped(replaced + rest)
 }
 
 #[cfg(test)]
@@ -98,12 +98,13 @@ mod tests {
         let result = html! {
             a href="/docs/a.md#x" { "1" } a href="/docs/a.md" { "2" } a href="/docs/c.md" { "3" }
             " href=\"/docs/b.md\""
-        };
+        }
+        .into_string();
         let guides = Guides::load(&result, |name| (name != "c.md").then(|| PAGE.to_owned()));
         let relinked = "<a href=\"#a.md:x\">1</a><a href=\"#a.md\">2</a><a>3</a> \
             href=&quot;/docs/b.md&quot;";
-        assert_eq!(guides.relink(&result).0, relinked);
-        let rendered = guides.render().0;
+        assert_eq!(guides.relink(&result).into_string(), relinked);
+        let rendered = guides.render().into_string();
         let page = "<h2 id=\"a.md:x\"><a href=\"#a.md:x\">1</a></h2>\
             <a data-page=\"docs/b.md#y\">2</a><a>3</a><a href=\"https://redis.io/\">4</a>";
         assert!(rendered.contains(page) && rendered.contains(" id=\"a.md\""), "{rendered}");

@@ -1,7 +1,7 @@
 //! Syntax highlighting for the short snippets of pages: comments, strings, numbers, keywords and
 //! names. A table replaces full grammars, whose libraries would slow down the first build.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 struct Syntax {
     /// The names of the language in Markdown.
@@ -107,7 +107,7 @@ const SYNTAXES: [Syntax; 10] = [
 ];
 
 /// Renders source code with a `span` around each token. An unknown language stays plain text.
-pub fn highlight(language: &str, source: &str) -> Markup {
+pub fn highlight(language: &str, source: &str) -> Html {
     if language == "console" {
         return console(source);
     }
@@ -118,7 +118,7 @@ pub fn highlight(language: &str, source: &str) -> Markup {
 }
 
 /// A terminal session: commands after a prompt, and their output.
-fn console(source: &str) -> Markup {
+fn console(source: &str) -> Html {
     html! {
         @for line in source.split_inclusive('\n') {
             @match line.strip_prefix("$ ") {
@@ -133,7 +133,7 @@ fn console(source: &str) -> Markup {
 }
 
 impl Syntax {
-    fn render(&self, source: &str) -> Markup {
+    fn render(&self, source: &str) -> Html {
         let mut start = 0;
         let tokens = std::iter::from_fn(|| {
             let (before, rest) = source.split_at(start);

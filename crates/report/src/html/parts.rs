@@ -1,6 +1,6 @@
 //! Renders the parts of a report, as cards or folded.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{
     card,
@@ -12,12 +12,12 @@ use super::{
 use crate::{Part, Picture, Report, Table, headline::quoted, sentence::sentence};
 
 /// A part without a card around it.
-pub fn section(report: &Report, part: &Part) -> Markup {
+pub fn section(report: &Report, part: &Part) -> Html {
     html! { section.part { (content(report, part)) } }
 }
 
 /// A part as a card. A part that is a detail is folded, unless one of its checks did not pass.
-pub fn panel(report: &Report, part: &Part) -> Markup {
+pub fn panel(report: &Report, part: &Part) -> Html {
     if part.is_detail && part.is_met() {
         return fold(first_sentence(&part.full_title()).0, &section(report, part));
     }
@@ -25,12 +25,12 @@ pub fn panel(report: &Report, part: &Part) -> Markup {
 }
 
 /// Content that is shown on a click.
-pub fn fold(title: &str, content: &Markup) -> Markup {
+pub fn fold(title: &str, content: &Html) -> Html {
     html! { details.fold { summary { (linked(title)) } (content) } }
 }
 
 /// Folds parts of an experiment under one title, unless one of their checks did not pass.
-pub fn fold_all(report: &Report, title: &Markup, parts: &[&Part]) -> Markup {
+pub fn fold_all(report: &Report, title: &Html, parts: &[&Part]) -> Html {
     html! {
         @if !parts.is_empty() {
             details.fold open[!parts.iter().all(|part| part.is_met())] {
@@ -42,7 +42,7 @@ pub fn fold_all(report: &Report, title: &Markup, parts: &[&Part]) -> Markup {
 }
 
 /// The title of a part and its outcomes. Further sentences of the title are a note.
-pub fn header(part: &Part) -> Markup {
+pub fn header(part: &Part) -> Html {
     // Under "Mistakes", a check that passed would read as a mistake.
     let title = if part.id == "mistakes" { "Checks".to_owned() } else { part.full_title() };
     let (heading, note) = first_sentence(&title);
@@ -63,7 +63,7 @@ pub fn header(part: &Part) -> Markup {
     }
 }
 
-fn content(report: &Report, part: &Part) -> Markup {
+fn content(report: &Report, part: &Part) -> Html {
     let (timelines, charts): (Vec<&Picture>, Vec<&Picture>) =
         part.pictures.iter().partition(|it| matches!(it, Picture::Timeline(_)));
     let (charts, more_charts) = charts.split_at(charts.len().min(1));

@@ -1,6 +1,6 @@
 //! Renders tables: as a grid, or in the form that suits their content.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{
     highlight,
@@ -19,7 +19,7 @@ const TEXT_MIN: usize = 40;
 const ACCEPTED_VERDICTS: [&str; 4] = ["holds", "fenced", "recovers", "released"];
 
 /// Renders a table in the form for its stable id.
-pub(super) fn by_id(table: &Table) -> Markup {
+pub(super) fn by_id(table: &Table) -> Html {
     match table.id.as_str() {
         // The first row is the command, which the verdict shows.
         "scope" => facts(table.rows.iter().skip(1)),
@@ -39,7 +39,7 @@ pub fn cell(row: &[String], column: usize) -> &str {
 }
 
 /// Renders a table as a grid.
-pub fn render_table(table: &Table) -> Markup {
+pub fn render_table(table: &Table) -> Html {
     let is_text = |cell: &String| cell.chars().count() > TEXT_MIN;
     let has_texts = table.rows.iter().flatten().any(is_text);
     let class = |column: usize| {
@@ -83,23 +83,23 @@ pub fn render_table(table: &Table) -> Markup {
 }
 
 /// The first sentence of a title names the table, and the others are a note.
-fn caption(title: &str) -> Markup {
+fn caption(title: &str) -> Html {
     let (name, note) = first_sentence(title);
     html! { (linked(name)) @if !note.is_empty() { " " small { (linked(&sentence(note))) } } }
 }
 
 /// Rows of a label and a text.
-pub fn facts<'a>(rows: impl Iterator<Item = &'a Vec<String>>) -> Markup {
+pub fn facts<'a>(rows: impl Iterator<Item = &'a Vec<String>>) -> Html {
     html! { dl.facts { @for row in rows { dt { (cell(row, 0)) } dd { (linked(cell(row, 1))) } } } }
 }
 
 /// A code block. `language` is its name in Markdown.
-pub fn code_block(language: &str, source: &str) -> Markup {
+pub fn code_block(language: &str, source: &str) -> Html {
     html! { div.code { pre tabindex="0" { code { (highlight(language, source)) } } } }
 }
 
 /// The user's commands, exactly as they were sent. Locklab's remarks are in parentheses.
-fn log(table: &Table) -> Markup {
+fn log(table: &Table) -> Html {
     html! {
         figure.log {
             figcaption { (caption(&table.title)) }
@@ -116,7 +116,7 @@ fn log(table: &Table) -> Markup {
 }
 
 /// The limit trials of `check`. They are not red, because a correct lock loses some of them.
-fn limits(table: &Table) -> Markup {
+fn limits(table: &Table) -> Html {
     let class = |result: &str| match result {
         "n/a" => "pill",
         _ if ACCEPTED_VERDICTS.contains(&result) => "pill right",
@@ -136,7 +136,7 @@ fn limits(table: &Table) -> Markup {
 }
 
 /// A table of figures, one a row. Without any, there is no table.
-pub fn measured<'a>(figures: impl Iterator<Item = &'a Figure>) -> Markup {
+pub fn measured<'a>(figures: impl Iterator<Item = &'a Figure>) -> Html {
     let row = |Figure { name, unit, samples, .. }: &Figure| {
         let numbers = match Summary::of(samples) {
             None => ["unknown", "unknown", "unknown", "0"].map(str::to_owned),

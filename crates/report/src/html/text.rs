@@ -1,14 +1,14 @@
 //! Renders the texts of a report, which mark code with backticks. Everything else is escaped.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// Renders text in which backticks mark names.
-pub fn prose(text: &str) -> Markup {
+pub fn prose(text: &str) -> Html {
     with_code(text, |plain| html! { (plain) })
 }
 
 /// Like [`prose`]. In addition, flags are code, and pages of the manual are links.
-pub fn linked(text: &str) -> Markup {
+pub fn linked(text: &str) -> Html {
     with_code(
         text,
         |plain| html! { @for word in plain.split_inclusive(' ') { (render_word(word)) } },
@@ -16,7 +16,7 @@ pub fn linked(text: &str) -> Markup {
 }
 
 /// Renders pairs of backticks as code, and the rest with `plain`. A single backtick is text.
-fn with_code(text: &str, plain: impl Fn(&str) -> Markup) -> Markup {
+fn with_code(text: &str, plain: impl Fn(&str) -> Html) -> Html {
     let mut rest = text;
     let mut pairs = Vec::new();
     while let Some((before, after)) = rest.split_once('`')
@@ -28,7 +28,7 @@ fn with_code(text: &str, plain: impl Fn(&str) -> Markup) -> Markup {
     html! { @for (before, name) in pairs { (plain(before)) code { (name) } } (plain(rest)) }
 }
 
-fn render_word(word: &str) -> Markup {
+fn render_word(word: &str) -> Html {
     let (before, rest) = word.split_at(usize::from(word.starts_with('(')));
     let (name, after) = rest.split_at(rest.trim_end_matches([' ', '.', ',', ':', ';', ')']).len());
     // The server has the pages of both manuals under `/docs/`.
@@ -50,7 +50,7 @@ pub fn is_guide(text: &str) -> bool {
 }
 
 /// Renders names of strategies, which are separated by commas.
-pub fn strategies(names: &str) -> Markup {
+pub fn strategies(names: &str) -> Html {
     html! {
         @for (number, name) in names.split(", ").enumerate() {
             @if number > 0 { ", " }

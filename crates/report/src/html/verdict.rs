@@ -1,6 +1,6 @@
 //! The card at the top of a report: its answer, each lock's outcome, and the tested command.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{
     checks::class,
@@ -11,7 +11,7 @@ use super::{
 use crate::{CheckResult, Headline, Report, sentence::capitalized, subject::Subject};
 
 /// The card of a report with these headlines.
-pub fn card(report: &Report, headlines: &[Headline]) -> Markup {
+pub fn card(report: &Report, headlines: &[Headline]) -> Html {
     let subject = report.subject();
     let result = report.result();
 
@@ -52,13 +52,13 @@ pub fn card(report: &Report, headlines: &[Headline]) -> Markup {
 }
 
 /// An answer's first sentence as a heading, and the others below it.
-pub fn answer(text: &str) -> Markup {
+pub fn answer(text: &str) -> Html {
     let (first, rest) = first_sentence(text);
     html! { h2 { (linked(first)) } @if !rest.is_empty() { p { (linked(rest)) } } }
 }
 
 /// A shell command with a label.
-pub fn command(label: &str, line: &str) -> Markup {
+pub fn command(label: &str, line: &str) -> Html {
     html! { div.command { h3 { (label) } (code_block("sh", line)) } }
 }
 

@@ -1,6 +1,6 @@
 //! Horizontal bar charts: a bar to each group's median, and a whisker from minimum to maximum.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{
     legend::others,
@@ -20,7 +20,7 @@ const NAMES_MAX: i32 = 340;
 const BAR: &str = "var(--bar,#78aad7)";
 const UNSAFE_BAR: &str = "var(--overlap,#f2635a)";
 
-pub fn draw(groups: &Groups) -> Markup {
+pub fn draw(groups: &Groups) -> Html {
     let drawn = &groups.groups[..groups.groups.len().min(GROUPS_MAX)];
     let rows = drawn.iter().map(|group| {
         let summary = Summary::of(&group.samples);
@@ -53,7 +53,7 @@ pub fn draw(groups: &Groups) -> Markup {
 }
 
 /// The bar and the whisker of a group.
-fn whisker(axis: &Axis, y: i32, summary: &Summary, colour: &str) -> Markup {
+fn whisker(axis: &Axis, y: i32, summary: &Summary, colour: &str) -> Html {
     let Summary { min, median, max, .. } = *summary;
     let [zero, min, median, max] = [0.0, min, median, max].map(|value| axis.at(value));
     let upright = |x: i32, half: i32| line(&[(x, y - half), (x, y + half)], INK, 2, None);

@@ -1,6 +1,6 @@
 //! Chart legends, and the colours and dash patterns of lines.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::shapes::{FAINT, Font, PLAIN, Point, SIZE, line, text, width, wrapped};
 use crate::{picture::LineStyle, plural::counted};
@@ -43,7 +43,7 @@ impl Stroke {
     }
 
     /// Draws the line through these points.
-    pub fn through(self, points: &[Point]) -> Markup {
+    pub fn through(self, points: &[Point]) -> Html {
         line(points, self.colour, 2, self.dashes)
     }
 }
@@ -55,8 +55,8 @@ pub fn legend<S>(
     entries: impl Iterator<Item = (S, String)>,
     (across, top): Point,
     indent: i32,
-    symbol: impl Fn(S, Point) -> Markup,
-) -> (Markup, i32) {
+    symbol: impl Fn(S, Point) -> Html,
+) -> (Html, i32) {
     let mut x = MARGIN;
     let mut y = top + ROW / 2;
     let mut height = top;
@@ -91,7 +91,7 @@ pub fn lines(
     names: impl Iterator<Item = (Stroke, String)>,
     others: Option<String>,
     place: Point,
-) -> (Markup, i32) {
+) -> (Html, i32) {
     let names = names.map(|(stroke, name)| (Some(stroke), name));
     legend(names.chain(others.map(|others| (None, others))), place, SYMBOL, |stroke, (x, y)| {
         let piece = stroke.map(|stroke| stroke.through(&[(x, y), (x + SYMBOL - 8, y)]));

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{
     legend::{self, STROKES, Stroke},
@@ -53,7 +53,7 @@ impl Chart {
         Self { x, y: Axis { scale: y, pixels: (height - LABELS, 14) } }
     }
 
-    fn axes(&self, x_shows: &str, y_shows: &str) -> Markup {
+    fn axes(&self, x_shows: &str, y_shows: &str) -> Html {
         let (left, right) = self.x.pixels;
         let (bottom, top) = self.y.pixels;
         html! {
@@ -68,7 +68,7 @@ impl Chart {
 }
 
 /// Draws the cumulative distribution of each group.
-pub fn distribution(groups: &Groups) -> Markup {
+pub fn distribution(groups: &Groups) -> Html {
     let drawn = &groups.groups[..groups.groups.len().min(GROUPS_MAX)];
     let samples = drawn.iter().flat_map(|group| group.samples.iter().copied());
     let Some(span) = scale::span(samples) else { return placeholder(&groups.title) };
@@ -117,17 +117,17 @@ fn cumulative(group: &Group, range: &Range<f64>) -> Vec<(f64, f64)> {
 }
 
 /// Draws one quantity against another.
-pub fn lines(lines: &Curves) -> Markup {
+pub fn lines(lines: &Curves) -> Html {
     draw_lines(lines, (WIDTH, HEIGHT), Scale::from_zero)
 }
 
 /// Draws one quantity against another, at this width. Latencies under overload are far apart, so
 /// the vertical axis may be logarithmic.
-pub fn sweep(lines: &Curves, across: i32) -> Markup {
+pub fn sweep(lines: &Curves, across: i32) -> Html {
     draw_lines(lines, (across, SWEEP_HEIGHT), Scale::of)
 }
 
-fn draw_lines(lines: &Curves, size: Point, vertical: fn((f64, f64)) -> Scale) -> Markup {
+fn draw_lines(lines: &Curves, size: Point, vertical: fn((f64, f64)) -> Scale) -> Html {
     let drawn = &lines.lines[..lines.lines.len().min(STROKES)];
     let is_drawable = |&(x, y): &(f64, f64)| x.is_finite() && y.is_finite();
     let all = || drawn.iter().flat_map(|line| &line.points).copied().filter(is_drawable);
@@ -151,7 +151,7 @@ fn draw_lines(lines: &Curves, size: Point, vertical: fn((f64, f64)) -> Scale) ->
 }
 
 /// A line through the median at each x, with a whisker over the range of the points there.
-fn curve(chart: &Chart, points: &[(f64, f64)], stroke: Stroke) -> Markup {
+fn curve(chart: &Chart, points: &[(f64, f64)], stroke: Stroke) -> Html {
     let columns = points.chunk_by(|one, other| one.0 == other.0).filter_map(|column| {
         let Summary { min, median, max, .. } =
             Summary::of(&Vec::from_iter(column.iter().map(|it| it.1)))?;
@@ -171,7 +171,7 @@ fn curve(chart: &Chart, points: &[(f64, f64)], stroke: Stroke) -> Markup {
 }
 
 /// Draws a time series at this width, with gaps where there is no data.
-pub fn course(course: &TimeSeries, across: i32) -> Markup {
+pub fn course(course: &TimeSeries, across: i32) -> Html {
     draw_time_series(
         course,
         |pixels| time_ticks(course.seconds, pixels).collect(),
@@ -189,7 +189,7 @@ pub fn course_with_cuts(
     cuts: &[f64],
     starts: &[(f64, char)],
     across: i32,
-) -> Markup {
+) -> Html {
     draw_time_series(course, |_| labels.to_vec(), cuts, starts, across)
 }
 
@@ -200,7 +200,7 @@ fn draw_time_series(
     cuts: &[f64],
     starts: &[(f64, char)],
     across: i32,
-) -> Markup {
+) -> Html {
     let TimeSeries { title, y: unit, seconds, lines, is_stacked, limit, marks } = course;
     let outlines = outlines(course);
     let values = || outlines.iter().flat_map(|(_, points)| points).map(|(_, value)| *value);
@@ -312,7 +312,7 @@ fn visible(run: &[(f64, f64)], seconds: f64) -> Vec<(f64, f64)> {
 /// A line for each start, and a tick for each mark at the upper edge, where it hides no line. They
 /// get their labels while there is room, the starts first. The label of a start moves a little to
 /// the right to find room.
-fn marks(chart: &Chart, starts: &[(f64, char)], marks: &[(f64, char)]) -> Markup {
+fn marks(chart: &Chart, starts: &[(f64, char)], marks: &[(f64, char)]) -> Html {
     let (bottom, top) = chart.y.pixels;
     let mut labelled: Vec<i32> = Vec::new();
     let mut label = |x: i32, shift_max: i32, letter: char, font: &Font| {

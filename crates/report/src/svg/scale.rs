@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::shapes::{FAINT, Font, GRID, INK, PLAIN, SIZE, line, text, width};
 use crate::summary::short;
@@ -147,7 +147,7 @@ impl Axis {
     }
 
     /// Draws the axis from left to right, at the height `bottom`. Its grid reaches up to `top`.
-    pub fn across(&self, (top, bottom): (i32, i32), axis_title: &str) -> Markup {
+    pub fn across(&self, (top, bottom): (i32, i32), axis_title: &str) -> Html {
         let (left, right) = self.pixels;
         let axis_title = self.title(axis_title);
         html! {
@@ -164,7 +164,7 @@ impl Axis {
     }
 
     /// Draws the axis upwards, at the left. Its grid reaches to `right`.
-    pub fn up(&self, (left, right): (i32, i32), axis_title: &str) -> Markup {
+    pub fn up(&self, (left, right): (i32, i32), axis_title: &str) -> Html {
         let (bottom, top) = self.pixels;
         let axis_title = self.title(axis_title);
         let x = left - 70;

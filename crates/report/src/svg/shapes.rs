@@ -2,7 +2,7 @@
 //!
 //! The browser chooses the font, so text widths are generous estimates.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// A point, relative to the upper left corner.
 pub type Point = (i32, i32);
@@ -36,8 +36,8 @@ pub fn picture(
     title: &str,
     (width, height): Point,
     lanes: Option<(&str, u64)>,
-    shapes: &Markup,
-) -> Markup {
+    shapes: &Html,
+) -> Html {
     html! {
         svg xmlns="http://www.w3.org/2000/svg" role="img" font-family="system-ui, sans-serif"
             width=(width) height=(height) viewBox={ "0 0 " (width) " " (height) }
@@ -50,12 +50,12 @@ pub fn picture(
 }
 
 /// The picture to show if there is nothing to draw.
-pub fn placeholder(title: &str) -> Markup {
+pub fn placeholder(title: &str) -> Html {
     picture(title, (WIDTH, 48), None, &text("not measured", (16, 24), "start", &PLAIN))
 }
 
 /// A line through these points. `dashes` are the lengths of its dashes and gaps, if it has any.
-pub fn line(points: &[Point], colour: &str, width: i32, dashes: Option<&str>) -> Markup {
+pub fn line(points: &[Point], colour: &str, width: i32, dashes: Option<&str>) -> Html {
     html! {
         polyline points=(list(points)) fill="none" stroke=(colour) stroke-width=(width)
             stroke-dasharray=[dashes] {}
@@ -68,18 +68,18 @@ pub fn list(points: &[Point]) -> String {
 }
 
 /// A rectangle between its upper left and its lower right corner.
-pub fn bar((left, top): Point, (right, bottom): Point, colour: &str) -> Markup {
+pub fn bar((left, top): Point, (right, bottom): Point, colour: &str) -> Html {
     html! { rect x=(left) y=(top) width=(right - left) height=(bottom - top) fill=(colour) {} }
 }
 
 /// A circle.
-pub fn dot((x, y): Point, radius: i32, colour: &str) -> Markup {
+pub fn dot((x, y): Point, radius: i32, colour: &str) -> Html {
     html! { circle cx=(x) cy=(y) r=(radius) fill=(colour) {} }
 }
 
 /// A text at the height of its middle. `anchor` says which part of it is at this place: its
 /// `start`, its `middle` or its `end`.
-pub fn text(caption: &str, (x, y): Point, anchor: &str, font: &Font) -> Markup {
+pub fn text(caption: &str, (x, y): Point, anchor: &str, font: &Font) -> Html {
     html! {
         text x=(x) y=(y) dy="0.5ex" text-anchor=(anchor) font-size=(font.size)
             font-weight=(font.weight) fill=(font.colour) { (caption) }

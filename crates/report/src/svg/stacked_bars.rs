@@ -1,7 +1,7 @@
 //! Stacked bars of equal length. Totals may be a thousand times apart, so a bar shows the shares
 //! of the parts, and its total is written above it.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{
     legend::legend,
@@ -24,7 +24,7 @@ const SWATCH: i32 = 12;
 const ON_BAR: Font = Font { size: SIZE - 1.0, colour: "#000", ..PLAIN };
 
 /// Draws the bars at this width, below a legend of the parts that occur.
-pub fn draw(stacks: &Stacks, across: i32) -> Markup {
+pub fn draw(stacks: &Stacks, across: i32) -> Html {
     let occurs = |part: usize| stacks.stacks.iter().any(|it| it.values[part] > 0.0);
     let parts = stacks.parts.iter().enumerate().filter(|(part, _)| occurs(*part));
     let entries = parts.map(|(part, name)| (stacks.colours[part], (*name).to_owned()));
@@ -40,12 +40,7 @@ pub fn draw(stacks: &Stacks, across: i32) -> Markup {
     picture(&stacks.title, (across, top + ROW * stacks.stacks.len() as i32), None, &shapes)
 }
 
-fn row(
-    Stacks { unit, parts, colours, .. }: &Stacks,
-    stack: &Stack,
-    across: i32,
-    top: i32,
-) -> Markup {
+fn row(Stacks { unit, parts, colours, .. }: &Stacks, stack: &Stack, across: i32, top: i32) -> Html {
     let total: f64 = stack.values.iter().sum();
     let total_text = format!("{} {unit}", short(total));
     let length = across - 2 * MARGIN;

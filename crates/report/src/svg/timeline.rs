@@ -7,7 +7,7 @@ mod mark;
 
 use std::collections::BTreeSet;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{
     legend::legend,
@@ -46,7 +46,7 @@ enum Symbol {
 
 /// Draws a timeline at this width. The SVG records the position and duration of its lanes, so that
 /// a player can mask future events.
-pub fn draw(timeline: &Timeline, across: i32) -> Markup {
+pub fn draw(timeline: &Timeline, across: i32) -> Html {
     if timeline.lanes.is_empty() {
         return placeholder(&timeline.title);
     }
@@ -76,7 +76,7 @@ pub fn draw(timeline: &Timeline, across: i32) -> Markup {
 }
 
 /// The legend, and the height of the picture with it.
-fn explain(timeline: &Timeline, unexplained: &BTreeSet<Symbol>, place: Point) -> (Markup, i32) {
+fn explain(timeline: &Timeline, unexplained: &BTreeSet<Symbol>, place: Point) -> (Html, i32) {
     let shades = timeline.legend.iter().map(|(shade, it)| (Symbol::Shade(*shade), it.label));
     let letters = timeline.letters.iter().map(|(letter, it)| (Symbol::Letter(*letter), it.label));
     // Other numbers need their label, but a stock of 0 ends a purchase, and so has a symbol.
@@ -91,7 +91,7 @@ fn explain(timeline: &Timeline, unexplained: &BTreeSet<Symbol>, place: Point) ->
     legend(entries.chain(note), place, SYMBOL, |symbol, (x, y)| match symbol {
         Some(Symbol::Shade(shade)) => lane::span(shade, (x, x + 16), y),
         Some(Symbol::Letter(letter)) => mark::symbol(letter, (x + 8, y)),
-        None => Markup::default(),
+        None => Html::default(),
     })
 }
 

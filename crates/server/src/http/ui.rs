@@ -19,9 +19,9 @@ pub mod strategies;
 use axum::{
     extract::Request,
     http::header,
-    response::{Html, IntoResponse, Response},
+    response::{self, IntoResponse, Response},
 };
-use maud::{DOCTYPE, Markup, Render, html};
+use maud::{DOCTYPE, Html, ToHtml, html};
 
 use self::badge::Badge;
 use locklab_api::{middleware::security, response::problem::Problem};
@@ -61,7 +61,7 @@ pub struct Page {
     pub place: &'static str,
     /// The title, which is the heading of the page, and its name in the browser's tab.
     pub title: String,
-    pub main: Markup,
+    pub main: Html,
     /// Whether the page still changes. A browser without scripts then loads it again every second.
     pub is_pending: bool,
     /// Whether the layout renders the title as the `h1`. If not, `main` must contain one.
@@ -70,7 +70,7 @@ pub struct Page {
 
 impl Page {
     /// A page that does not change any more.
-    pub fn new(place: &'static str, title: impl Into<String>, main: Markup) -> Self {
+    pub fn new(place: &'static str, title: impl Into<String>, main: Html) -> Self {
         Self { place, title: title.into(), main, is_pending: false, has_heading: true }
     }
 }
@@ -79,7 +79,10 @@ impl IntoResponse for Page {
     fn into_response(self) -> Response {
         let context = PAGE_CONTEXT.try_with(|it| (it.root.clone(), it.badge));
         let (root, badge) = context.unwrap_or_else(|_| ("/".to_owned(), Badge::default()));
-        let page = Html(relativize_links(&render_layout(&self, &root, badge).into_string(), &root));
+        let page = response::Html(relativize_links(
+            &render_layout(&self, &root, badge).into_string(),
+            &root,
+        ));
         ([(header::CONTENT_SECURITY_POLICY, POLICY), (header::VARY, "accept")], page)
             .into_response()
     }
@@ -129,13 +132,13 @@ impl PageContext {
 
 /// The address of this server in a command. The script puts in the one that the browser uses, for a
 /// proxy may add TLS, or serve Locklab below a path.
-pub fn address() -> Markup {
+pub fn address() -> Html {
     let host = PAGE_CONTEXT.try_with(|it| it.host.clone()).ok().flatten();
     html! { span data-address { "http://" (host.as_deref().unwrap_or("127.0.0.1:8080")) } }
 }
 
 /// A text with flags, such as `--ttl`. No line ends within a flag that has room on the next one.
-pub fn flags(text: &str) -> Markup {
+pub fn flags(text: &str) -> Html {
     html! {
         @for (number, word) in text.split(' ').enumerate() {
             @if number > 0 { " " }
@@ -145,12 +148,12 @@ pub fn flags(text: &str) -> Markup {
 }
 
 /// A code block. `language` is its name in Markdown, such as `sql` or `sh`.
-pub fn code_block(language: &str, source: &str) -> Markup {
+pub fn code_block(language: &str, source: &str) -> Html {
     copyable(&highlight(language, source))
 }
 
 /// A code block with a copy button, for code that is already rendered.
-pub fn copyable(code: &Markup) -> Markup {
+pub fn copyable(code: &Html) -> Html {
     html! {
         div.code {
             pre tabindex="0" { code { (code) } }
@@ -174,13 +177,13 @@ pub fn format_thousands(number: f64) -> String {
 }
 
 /// The name of a strategy, in code style. The stylesheet may add a mark in its chart colour.
-pub fn strategy_name(name: &str) -> Markup {
+pub fn strategy_name(name: &str) -> Html {
     html! { code.strategy data-strategy=(name) { (name) } }
 }
 
 /// A button that sends these requests by POST, one after the other, and then loads the page again.
 /// Only the script can do that, and shows the button.
-pub fn request_button(requests: &[&str], label: &str) -> Markup {
+pub fn request_button(requests: &[&str], label: &str) -> Html {
     html! { button data-sends=(requests.join(" ")) hidden { (label) } }
 }
 
@@ -214,7 +217,7 @@ pub fn replace_body(reply: Response, page: Page) -> Response {
     Response::from_parts(head, body)
 }
 
-fn render_layout(page: &Page, root: &str, badge: Badge) -> Markup {
+fn render_layout(page: &Page, root: &str, badge: Badge) -> Html {
     let is_live = LIVE_TABS.iter().any(|(path, _)| *path == page.place);
     let tab = if is_live { "/live" } else { page.place };
     let [live_badge, problems_badge] = Badge::IDS.map(|id| badge.render(id));
@@ -271,7 +274,7 @@ fn render_layout(page: &Page, root: &str, badge: Badge) -> Markup {
     }
 }
 
-fn live_tabs(place: &str, badge: &Markup) -> Markup {
+fn live_tabs(place: &str, badge: &Html) -> Html {
     html! {
         nav.segments aria-label="Live pages" {
             @for (path, name) in LIVE_TABS {
@@ -284,7 +287,7 @@ fn live_tabs(place: &str, badge: &Markup) -> Markup {
 }
 
 /// A table header. `first` heads the row names, and `class` applies to the other columns.
-pub fn table_head(first: &str, others: &[&str], class: Option<&str>) -> Markup {
+pub fn table_head(first: &str, others: &[&str], class: Option<&str>) -> Html {
     html! {
         thead {
             tr {
@@ -296,10 +299,7 @@ pub fn table_head(first: &str, others: &[&str], class: Option<&str>) -> Markup {
 }
 
 /// Numeric cells. Values that indicate a fault are red.
-pub fn numbers<T: Render>(
-    columns: &[&str],
-    numbers: impl IntoIterator<Item = (T, bool)>,
-) -> Markup {
+pub fn numbers<T: ToHtml>(columns: &[&str], numbers: impl IntoIterator<Item = (T, bool)>) -> Html {
     html! {
         @for (head, (number, is_right)) in columns.iter().zip(numbers) {
             td data-head=(head) class=(if is_right { "number" } else { "number wrong" }) {

@@ -2,7 +2,7 @@
 
 use std::{fmt, str::FromStr};
 
-use enum_map::Enum;
+use enum_map::{Array, Enum};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error};
 
 /// A strategy of this process. It is serialized as its name.
@@ -41,7 +41,8 @@ pub enum StrategyId {
 
 impl StrategyId {
     /// The number of standard strategies.
-    pub(crate) const STANDARD: usize = Self::LENGTH - u8::LENGTH;
+    pub(crate) const STANDARD: usize =
+        <Self as Enum>::Array::<()>::LENGTH - <u8 as Enum>::Array::<()>::LENGTH;
 
     /// The standard strategies, in display order.
     pub fn standard() -> impl Iterator<Item = Self> + Clone {

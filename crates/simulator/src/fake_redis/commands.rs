@@ -47,7 +47,11 @@ pub fn run(data: &mut Data, args: &[&str]) -> Result<Reply, String> {
             Reply::List(fields.iter().map(value).collect())
         }
         ["HSET", key, ref pairs @ ..] => data.change(key, |fields: &mut Fields| {
-            let pairs = pairs.chunks_exact(2).map(|it| (it[0].to_owned(), it[1].to_owned()));
+            let pairs = pairs
+                .as_chunks()
+                .0
+                .iter()
+                .map(|&[field, value]| (field.to_owned(), value.to_owned()));
             Ok(count(
                 pairs
                     .filter(|(field, value)| fields.insert(field.clone(), value.clone()).is_none())

@@ -1,7 +1,7 @@
 //! The finished report of `check-app`.
 
 use locklab_report::{Report, ServerVersion, ci::Case};
-use maud::PreEscaped;
+use maud::Html;
 use serde::{Serialize, Serializer, ser::Error};
 
 use crate::app::{
@@ -108,7 +108,7 @@ impl AppReport {
     #[must_use]
     pub fn html(&self) -> String {
         let body = self.secrets.mask_variables(&html::render(&self.content).into_string());
-        locklab_report::html::page_with(&self.report, &PreEscaped(body), self)
+        locklab_report::html::page_with(&self.report, &Html::from_already_escaped(body), self)
     }
 }
 

@@ -3,7 +3,7 @@
 use std::{collections::BTreeSet, ffi::OsString};
 
 use locklab_report::html::linked;
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 
 use crate::{
     app::{
@@ -25,7 +25,7 @@ use crate::{
 /// A longer statement of a conflict is shortened.
 const STATEMENT_MAX: usize = 220;
 
-pub(super) fn render(content: &Content) -> Markup {
+pub(super) fn render(content: &Content) -> Html {
     let (first, rest) = content.headline.split_once(". ").unwrap_or((&content.headline, ""));
     let names = content.short_names();
     let (class, label) = match content.result {
@@ -34,7 +34,7 @@ pub(super) fn render(content: &Content) -> Markup {
         _ => ("pill not-passed", "INCONCLUSIVE"),
     };
     html! {
-        style { (PreEscaped(include_str!("report.css"))) }
+        style { (Html::from_already_escaped_const(include_str!("report.css"))) }
         @if content.result != Conclusion::Fail {
             section.panel.answer-card aria-label="Result" {
                 p.kicker { "Result" span class=(class) { (label) } }
@@ -75,7 +75,7 @@ pub(super) fn render(content: &Content) -> Markup {
     }
 }
 
-fn overview(content: &Content, names: &ShortNames) -> Markup {
+fn overview(content: &Content, names: &ShortNames) -> Html {
     html! {
         section.part.panel {
             h2 { "Findings" }
@@ -92,7 +92,7 @@ fn overview(content: &Content, names: &ShortNames) -> Markup {
     }
 }
 
-fn finding(finding: &FindingContent, number: usize, names: &ShortNames) -> Markup {
+fn finding(finding: &FindingContent, number: usize, names: &ShortNames) -> Html {
     let (class, label) = match finding.severity {
         Severity::Failure => ("pill wrong", "FAIL"),
         Severity::Warning => ("pill not-passed", "WARNING"),
@@ -143,7 +143,7 @@ fn finding(finding: &FindingContent, number: usize, names: &ShortNames) -> Marku
     }
 }
 
-fn locks(locks: &[LockContent]) -> Markup {
+fn locks(locks: &[LockContent]) -> Html {
     let class = |status| match status {
         Status::Fault => "pill wrong",
         Status::NotChecked | Status::Unclear => "pill not-passed",
@@ -174,7 +174,7 @@ fn locks(locks: &[LockContent]) -> Markup {
     }
 }
 
-fn values(DifferenceContent { difference, .. }: &DifferenceContent) -> Markup {
+fn values(DifferenceContent { difference, .. }: &DifferenceContent) -> Html {
     let row = difference
         .row
         .iter()
@@ -200,7 +200,7 @@ fn values(DifferenceContent { difference, .. }: &DifferenceContent) -> Markup {
     }
 }
 
-fn steps(finding: &FindingContent, lines: &[Line], is_whole: bool) -> Markup {
+fn steps(finding: &FindingContent, lines: &[Line], is_whole: bool) -> Html {
     let actors: Vec<usize> =
         lines.iter().map(|it| it.actor).collect::<BTreeSet<_>>().into_iter().collect();
     let column = |actor: usize| actors.iter().position(|it| *it == actor).unwrap_or_default();
@@ -224,7 +224,7 @@ fn steps(finding: &FindingContent, lines: &[Line], is_whole: bool) -> Markup {
     }
 }
 
-fn pairs(content: &Content) -> Markup {
+fn pairs(content: &Content) -> Html {
     html! {
         details.fold open[content.recording.is_none()] {
             summary { (content.pair_counts()) }

@@ -1,6 +1,6 @@
 //! Renders the commands of one purchase.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use locklab_shop::strategy::{
     StrategyId,
@@ -23,7 +23,7 @@ pub fn of(strategy: StrategyId) -> Protocol {
 }
 
 impl Protocol {
-    pub fn draw(&self) -> Markup {
+    pub fn draw(&self) -> Html {
         html! {
             @if !self.commands.is_empty() {
                 div.commands {

@@ -1,6 +1,6 @@
 //! The folded part of a race: ledger totals, audit findings, latency and the event log.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde_json::Value;
 
 use super::StrategyRace;
@@ -21,7 +21,7 @@ use locklab_shop::strategy::StrategyId;
 const FINDINGS_SHOWN: usize = 3;
 
 /// Renders the details of one strategy's race. Only served pages link to other pages.
-pub fn draw(raced: &StrategyRace<'_>, is_served: bool) -> Markup {
+pub fn draw(raced: &StrategyRace<'_>, is_served: bool) -> Html {
     let part = raced.part;
     let run = raced.run;
     html! {
@@ -57,7 +57,7 @@ pub fn recorded<'a>(part: &'a Part, run: Option<&Run>) -> Vec<&'a Value> {
 }
 
 /// Lists the ledger's totals, if any were recorded.
-fn units(part: &Part, run: Option<&Run>) -> Markup {
+fn units(part: &Part, run: Option<&Run>) -> Html {
     let rows = [
         ("Initial stock", "initial", false),
         ("Sold", "sold", false),
@@ -95,7 +95,7 @@ fn names(part: &Part, run: Option<&Run>) -> Vec<(String, String)> {
     given.chain(entries.map(|entry| (entry.order_id.clone(), entry.name()))).collect()
 }
 
-fn evidence(part: &Part, run: Option<&Run>, is_served: bool) -> Markup {
+fn evidence(part: &Part, run: Option<&Run>, is_served: bool) -> Html {
     let recorded = recorded(part, run);
     let names = names(part, run);
     let products = recorded.iter().filter_map(|evidence| evidence["product_id"].as_str());
@@ -155,7 +155,7 @@ fn by_name(finding: &str, names: &[(String, String)]) -> String {
     text
 }
 
-fn figures(part: &Part, run: Option<&Run>) -> Markup {
+fn figures(part: &Part, run: Option<&Run>) -> Html {
     let mut rows: Vec<(&str, String)> = Vec::new();
     if let Some(run) = run {
         let of = |value: fn(&RunEntry) -> f64| {

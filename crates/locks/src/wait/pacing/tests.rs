@@ -96,7 +96,7 @@ async fn holder_does_not_wait_behind_due_retries() {
 #[tokio::test(start_paused = true)]
 async fn dropped_request_leaks_nothing() {
     let samples = Arc::<Samples>::default();
-    let request_wait = Histogram::from_arc(Arc::clone(&samples));
+    let request_wait = Histogram::from_arc(samples.clone());
     let pacer = Pacer::new(PacerMetrics { request_wait, ..PacerMetrics::noop() });
     let tickets = fill(&pacer);
     let mut waiting: Vec<_> = (0..3 * GATE_PERMITS).map(|_| Box::pin(pacer.admit())).collect();
@@ -146,7 +146,7 @@ async fn blocked_retry_gate_delays_only_paced_tasks() {
 async fn lag_is_sampled_below_the_gates_and_charged_to_holders() {
     const LAG: Duration = Duration::from_millis(3);
     let samples = Arc::<Samples>::default();
-    let lag = Histogram::from_arc(Arc::clone(&samples));
+    let lag = Histogram::from_arc(samples.clone());
     let pacer = Pacer::new(PacerMetrics { lag, ..PacerMetrics::noop() });
     let ticket = pacer.admit().await;
     let mut polls = 0;

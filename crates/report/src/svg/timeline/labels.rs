@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 
-use maud::Markup;
+use maud::Html;
 
 use crate::svg::shapes::{Font, text, width};
 
@@ -51,7 +51,7 @@ impl Labels {
         font: &Font,
         x: i32,
         positions: &[Position],
-    ) -> Option<Markup> {
+    ) -> Option<Html> {
         let wide = width(caption, font.size * if font.weight == "normal" { 1.0 } else { 1.1 });
         positions.iter().find_map(|position| {
             let (row, x, anchor, from) = match position {

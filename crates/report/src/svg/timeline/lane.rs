@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{
     Layout, NAMES_MAX, Symbol,
@@ -30,9 +30,9 @@ const LABEL: Font = Font { size: SIZE - 1.0, colour: FAINT, weight: "normal" };
 /// A lane as SVG.
 pub struct Drawn {
     /// What the player uncovers gradually.
-    pub bars: Markup,
+    pub bars: Html,
     /// What the player shows at an instant: groups with the attribute `data-after-ns`.
-    pub events: Markup,
+    pub events: Html,
     pub height: i32,
 }
 
@@ -107,7 +107,7 @@ fn take_pauses(marks: &mut Vec<Mark>) -> Vec<(u64, u64)> {
 }
 
 /// Draws each pause as a band that reaches below the bars. Also returns their labels.
-fn draw_pauses(layout: &Layout<'_>, pauses: &[(u64, u64)], middle: i32) -> (Markup, Markup) {
+fn draw_pauses(layout: &Layout<'_>, pauses: &[(u64, u64)], middle: i32) -> (Html, Html) {
     let y = middle + 16;
     let font = Font { colour: INK, weight: "600", ..LABEL };
     let mut labels = Labels::new(layout.axis.pixels.0..layout.across, y);
@@ -157,7 +157,7 @@ fn runs(layout: &Layout<'_>, lane: &Lane) -> Vec<(Shade, i32, i32)> {
 }
 
 /// Draws a span. Shades differ in shape as well as colour: unprotected work is a thin outlined bar.
-pub fn span(shade: Shade, (from, until): (i32, i32), middle: i32) -> Markup {
+pub fn span(shade: Shade, (from, until): (i32, i32), middle: i32) -> Html {
     let (fill, half) = match shade {
         Shade::Granted => ("var(--held,#3f7ff0)", 6),
         Shade::Overlap => ("var(--overlap,#f2635a)", 6),
@@ -177,14 +177,14 @@ fn events(
     middle: i32,
     labels: &mut Labels,
     unexplained: &mut BTreeSet<Symbol>,
-) -> Markup {
+) -> Html {
     let mut free_from = i32::MIN;
-    let mut placed: Vec<(&Mark, i32, Markup)> = Vec::new();
+    let mut placed: Vec<(&Mark, i32, Html)> = Vec::new();
     for mark @ Mark { at_ns, letter } in marks {
         let x = layout.x(*at_ns);
         let moved = x.max(free_from);
         let (place, symbol) = if letter.is_ascii_digit() {
-            (x, Markup::default())
+            (x, Html::default())
         } else if *letter == EXPIRY {
             (x, mark::symbol(EXPIRY, (x, middle)))
         } else if moved - x > SYMBOL_SHIFT_MAX || moved + RADIUS > layout.across {
@@ -222,7 +222,7 @@ fn events(
     html! { @for event in drawn { (event) } }
 }
 
-fn label(layout: &Layout<'_>, letter: char, x: i32, labels: &mut Labels) -> Option<Markup> {
+fn label(layout: &Layout<'_>, letter: char, x: i32, labels: &mut Labels) -> Option<Html> {
     if letter == SOLD_OUT {
         return labels.place("sold out", &LABEL, x, &[Right, AboveRight, AboveLeft, Left]);
     }

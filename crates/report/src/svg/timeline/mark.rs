@@ -1,6 +1,6 @@
 //! The symbols of a timeline's marks. They differ in shape as well as in colour.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::{
     svg::shapes::{BACKGROUND, BOLD, FAINT, Font, INK, Point, RED, dot, line, text},
@@ -22,7 +22,7 @@ pub fn colour(letter: char) -> &'static str {
 }
 
 /// Draws the symbol of a mark, centred on a point.
-pub fn symbol(letter: char, (x, y): Point) -> Markup {
+pub fn symbol(letter: char, (x, y): Point) -> Html {
     let glyph = match letter {
         WAITING => return waiting((x - 8, x + 8), y),
         EXPIRY => {
@@ -53,6 +53,6 @@ pub fn symbol(letter: char, (x, y): Point) -> Markup {
 }
 
 /// Draws the time that a buyer waited for the lock.
-pub fn waiting((from, until): (i32, i32), y: i32) -> Markup {
+pub fn waiting((from, until): (i32, i32), y: i32) -> Html {
     line(&[(from, y), (until, y)], FAINT, 2, Some("2 3"))
 }

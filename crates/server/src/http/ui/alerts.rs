@@ -6,7 +6,7 @@ use std::{
 };
 
 use axum::extract::State;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::http::{
     activity::FleetActivity,
@@ -95,7 +95,7 @@ fn all_clear(problems: &[Alert]) -> &'static str {
 }
 
 /// A sentence for each backend of a custom lock. Without a health check, it may be down unnoticed.
-fn unmonitored() -> Markup {
+fn unmonitored() -> Html {
     let backends: BTreeSet<_> =
         StrategyId::all().filter_map(|it| it.definition().own_backend).collect();
     html! { @for backend in backends { " Locklab does not monitor " code { (backend) } "." } }
@@ -112,7 +112,7 @@ fn is_oversell(alert: &Alert) -> bool {
 
 /// The banner of the Live page. It has every oversell, which add up to `oversold` units, and any
 /// unrelated critical alert. Without an oversell, it has the most serious alert.
-pub fn summary(problems: &[Alert], oversold: u64) -> Markup {
+pub fn summary(problems: &[Alert], oversold: u64) -> Html {
     let oversells = Vec::from_iter(problems.iter().filter(|it| is_oversell(it)));
     // These accompany an oversell, and have tiles of their own.
     let is_related =
@@ -153,7 +153,7 @@ pub fn summary(problems: &[Alert], oversold: u64) -> Markup {
     }
 }
 
-pub fn list(problems: &[Alert], series_store: &TimeSeriesStore) -> Markup {
+pub fn list(problems: &[Alert], series_store: &TimeSeriesStore) -> Html {
     let bottlenecks = bottlenecks::current(series_store);
     html! {
         div #problems {
@@ -205,7 +205,7 @@ fn runbook(alert: &str) -> String {
     format!("/docs/alerts.md#{}", alert.to_lowercase())
 }
 
-fn item(firing: &Alert) -> Markup {
+fn item(firing: &Alert) -> Html {
     let Alert { alert, what, fix, severity } = firing;
     let (class, word) = label(*severity);
     html! {
@@ -220,7 +220,7 @@ fn item(firing: &Alert) -> Markup {
     }
 }
 
-fn bottleneck_item(limited: &bottlenecks::Limited) -> Markup {
+fn bottleneck_item(limited: &bottlenecks::Limited) -> Html {
     html! {
         li.panel {
             span.pill.seen { "Measured" } " " strong { (prose(&limited.headline())) }

@@ -1,6 +1,6 @@
 //! The badge in the navigation that counts the active problems.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 /// The active problems, without the expected ones.
 #[derive(Debug, Clone, Copy, Default)]
@@ -14,7 +14,7 @@ impl Badge {
     pub const IDS: [&str; 2] = ["badge-live", "badge-problems"];
 
     /// Without problems, the element is empty, so that an update can replace it.
-    pub fn render(self, id: &str) -> Markup {
+    pub fn render(self, id: &str) -> Html {
         html! {
             span.badge.critical[self.is_critical] #(id) {
                 @if self.count > 0 {
@@ -26,7 +26,7 @@ impl Badge {
     }
 
     /// Both badges, for an event stream.
-    pub fn update(self) -> Markup {
+    pub fn update(self) -> Html {
         html! { @for id in Self::IDS { (self.render(id)) } }
     }
 }

@@ -10,7 +10,7 @@ use axum::{
     extract::RawQuery,
     response::{IntoResponse, Redirect, Response},
 };
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use pulldown_cmark::HeadingLevel;
 use tokio::task;
 
@@ -71,7 +71,7 @@ fn pages() -> impl Iterator<Item = &'static ManualPage> {
 }
 
 /// A link to a section, such as `http.md#audit`, with its heading as the text.
-pub fn link(target: &str) -> Markup {
+pub fn link(target: &str) -> Html {
     let (name, anchor) = target.split_once('#').unwrap_or_default();
     let mut sections = pages().filter(|it| it.name == name).flat_map(|it| &it.document().sections);
     let heading = sections.find(|it| it.anchor == anchor).map_or(target, |it| &it.heading);
@@ -166,7 +166,7 @@ pub async fn documentation(PathParam(name): PathParam) -> Result<Response, Probl
     let previous = pages().take_while(|it| it.name != name).last();
     let next = pages().skip_while(|it| it.name != name).nth(1);
     let article = html! {
-        div.manual { (PreEscaped(&page.document().html)) }
+        div.manual { (Html::from_already_escaped(page.document().html.clone())) }
         nav.pager aria-label="Previous and next page" {
             @for (rel, label, page) in [("prev", "Previous", previous), ("next", "Next", next)] {
                 @if let Some(page) = page {
@@ -180,7 +180,7 @@ pub async fn documentation(PathParam(name): PathParam) -> Result<Response, Probl
     Ok(layout(&page.title(), Some(page), "", &article).into_response())
 }
 
-fn index() -> Markup {
+fn index() -> Html {
     html! {
         h1 { "Documentation" }
         p.lead {
@@ -202,7 +202,7 @@ fn index() -> Markup {
 }
 
 /// Puts an article between the sidebar and its contents. Narrow screens show both as menus.
-fn layout(title: &str, current: Option<&ManualPage>, query: &str, article: &Markup) -> Page {
+fn layout(title: &str, current: Option<&ManualPage>, query: &str, article: &Html) -> Page {
     let sections = current.and_then(|page| page.document().sections.get(1..)).unwrap_or_default();
     let sidebar = sidebar(current);
     let contents = table_of_contents(sections);
@@ -228,7 +228,7 @@ fn layout(title: &str, current: Option<&ManualPage>, query: &str, article: &Mark
     Page { has_heading: false, ..Page::new("/docs/", title, main) }
 }
 
-fn sidebar(current: Option<&ManualPage>) -> Markup {
+fn sidebar(current: Option<&ManualPage>) -> Html {
     html! {
         nav aria-label="Documentation" {
             @for (topic, pages) in TOPICS {
@@ -244,7 +244,7 @@ fn sidebar(current: Option<&ManualPage>) -> Markup {
     }
 }
 
-fn table_of_contents(sections: &[Section]) -> Markup {
+fn table_of_contents(sections: &[Section]) -> Html {
     html! {
         nav aria-label="On this page" {
             @for Section { level, heading, anchor, .. } in sections {

@@ -11,7 +11,7 @@ use axum::{
     extract::State,
     http::{HeaderMap, StatusCode},
 };
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::http::{
     multi_process::Fleet,
@@ -108,7 +108,7 @@ pub async fn clear_live(
 }
 
 /// The changing parts of the page, between their static headings.
-fn render_page(series_store: &TimeSeriesStore, fleet: &Fleet, problems: &[Alert]) -> Markup {
+fn render_page(series_store: &TimeSeriesStore, fleet: &Fleet, problems: &[Alert]) -> Html {
     html! {
         (alerts::summary(problems, total(series_store).oversold as u64))
         (now(series_store))
@@ -127,7 +127,7 @@ fn render_page(series_store: &TimeSeriesStore, fleet: &Fleet, problems: &[Alert]
     }
 }
 
-fn events(series_store: &TimeSeriesStore) -> Markup {
+fn events(series_store: &TimeSeriesStore) -> Html {
     html! {
         figure.panel.events {
             figcaption {
@@ -140,7 +140,7 @@ fn events(series_store: &TimeSeriesStore) -> Markup {
 }
 
 /// The changing parts of the page, which subscribers receive every second.
-pub fn parts(series_store: &TimeSeriesStore, fleet: &Fleet, problems: &[Alert]) -> Markup {
+pub fn parts(series_store: &TimeSeriesStore, fleet: &Fleet, problems: &[Alert]) -> Html {
     html! {
         (alerts::summary(problems, total(series_store).oversold as u64))
         (now(series_store))
@@ -162,7 +162,7 @@ fn total(series_store: &TimeSeriesStore) -> Counts {
 
 /// The tiles. A fault is red, and is marked as expected if it raises no alert. A figure of Locklab's
 /// own health has a tile only while it is bad, and is otherwise part of one line.
-fn now(series_store: &TimeSeriesStore) -> Markup {
+fn now(series_store: &TimeSeriesStore) -> Html {
     let all = total(series_store);
     let mut sold = 0.0;
     let mut elapsed = 0.0;
@@ -221,7 +221,7 @@ fn now(series_store: &TimeSeriesStore) -> Markup {
     }
 }
 
-fn bottlenecks(series_store: &TimeSeriesStore) -> Markup {
+fn bottlenecks(series_store: &TimeSeriesStore) -> Html {
     html! {
         div #live-bottlenecks {
             @for limited in bottlenecks::current(series_store) {
@@ -267,7 +267,7 @@ const COLUMNS: [&str; 13] = [
     "TTL used, p99",
 ];
 
-fn strategies(series_store: &TimeSeriesStore) -> Markup {
+fn strategies(series_store: &TimeSeriesStore) -> Html {
     let totals = series_store.totals(SPAN);
     html! {
         div #live-strategies {
@@ -291,7 +291,7 @@ fn strategies(series_store: &TimeSeriesStore) -> Markup {
     }
 }
 
-fn row(id: StrategyId, counts: &Counts) -> Markup {
+fn row(id: StrategyId, counts: &Counts) -> Html {
     let count = |count: f64| (ui::format_thousands(count), true);
     let fault = |count: f64| (ui::format_thousands(count), count == 0.0);
     let measure = |text: Option<String>| (text.unwrap_or_else(|| "–".to_owned()), true);

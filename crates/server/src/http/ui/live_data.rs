@@ -19,7 +19,7 @@ use std::{
 use axum::response::sse::{Event, KeepAlive};
 use enum_map::{Enum, EnumMap};
 use futures_util::{Stream, stream};
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use parking_lot::Mutex;
 use strum::{EnumString, IntoStaticStr, VariantArray};
 use tokio::{sync::watch, time::Duration};
@@ -130,20 +130,18 @@ impl Live {
     }
 
     /// Renders a page's initial content on the blocking pool. Concurrent requests share the result.
-    pub async fn open(
-        &self,
-        view: View,
-        render: impl FnOnce() -> Markup + Send + 'static,
-    ) -> Markup {
+    pub async fn open(&self, view: View, render: impl FnOnce() -> Html + Send + 'static) -> Html {
         self.was_opened.store(true, Ordering::Relaxed);
         match self.initial_renders[view].text(move || render().into_string()).await {
-            Ok(rendered) => PreEscaped(String::from_utf8_lossy(&rendered).into_owned()),
+            Ok(rendered) => {
+                Html::from_already_escaped(String::from_utf8_lossy(&rendered).into_owned())
+            }
             Err(error) => html! { p { "The page could not be rendered: " (error) } },
         }
     }
 
     /// Sends an update to the subscribers of a page, with the current badges.
-    pub fn publish(&self, view: View, update: &Markup) {
+    pub fn publish(&self, view: View, update: &Html) {
         let update = html! { (update) (self.badge().update()) }.into_string();
         let _ = self.updates[view].send_replace(Event::default().data(update));
     }

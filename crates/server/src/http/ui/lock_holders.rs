@@ -1,6 +1,6 @@
 //! The `/locks` pages: current lock holders, and how to revoke a lease or clear a lock.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::http::{
     lock_listing::{EndsKind, LockReply, LocksReply},
@@ -66,7 +66,7 @@ pub fn one(
 }
 
 /// A form that ends the lease of one of Locklab's orders, or else the command that frees the lock.
-fn action(held: &LockReply, requires_token: bool) -> Markup {
+fn action(held: &LockReply, requires_token: bool) -> Html {
     let is_left = held.holder == HolderKind::LeftBehind;
     html! {
         @if let (Some(order_id), Some(lock)) = (&held.order_id, held.lock) {
@@ -119,7 +119,7 @@ fn short_id(order_id: &str) -> String {
 const COLUMNS: [&str; 5] = ["Holder", "Held for", "Expires", "Waiters", "Strategies"];
 
 /// The table of the locks that are held. Viewers of `/locks` receive it every second.
-pub fn table(locks: &LocksReply) -> Markup {
+pub fn table(locks: &LocksReply) -> Html {
     let LocksReply { products, locks: held, unseen, .. } = locks;
     html! {
         div #locks {
@@ -155,7 +155,7 @@ pub fn table(locks: &LocksReply) -> Markup {
     }
 }
 
-fn row(held: &LockReply) -> Markup {
+fn row(held: &LockReply) -> Html {
     let page = format!("/locks?product={}", held.product_id);
     html! {
         tr {
@@ -208,7 +208,7 @@ fn holder_label(held: &LockReply) -> String {
     }
 }
 
-fn names(strategies: &[StrategyId]) -> Markup {
+fn names(strategies: &[StrategyId]) -> Html {
     html! {
         @for (index, id) in strategies.iter().enumerate() {
             @if index > 0 { ", " }

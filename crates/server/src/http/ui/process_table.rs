@@ -1,6 +1,6 @@
 //! The table of server processes behind a port, with the state and sales of each.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::http::{
     multi_process::{Fleet, LOCAL_SERVER, Member, ProcessState},
@@ -21,7 +21,7 @@ const COLUMNS: [&str; 7] =
     ["Address", "PID", "Requests", "Sold", "Oversold", "Lost updates", "Restarts"];
 
 /// The last five minutes of each server. There is no table if this process is the only one.
-pub fn table(series_store: &TimeSeriesStore, fleet: &Fleet) -> Markup {
+pub fn table(series_store: &TimeSeriesStore, fleet: &Fleet) -> Html {
     let members = fleet.members();
     let local = series_store.of(LOCAL_SERVER);
     html! {
@@ -49,7 +49,7 @@ pub fn table(series_store: &TimeSeriesStore, fleet: &Fleet) -> Markup {
     }
 }
 
-fn row(member: &Member, counts: &Counts) -> Markup {
+fn row(member: &Member, counts: &Counts) -> Html {
     let does = member.does();
     let pid = member.pid.map(|pid| pid.to_string());
     let label = match does {
@@ -71,7 +71,7 @@ fn row(member: &Member, counts: &Counts) -> Markup {
     }
 }
 
-fn numbers(counts: &Counts) -> Markup {
+fn numbers(counts: &Counts) -> Html {
     let numbers = [
         (counts.all(), true),
         (counts.purchases[Outcome::Sold], true),

@@ -7,7 +7,7 @@ mod timeline_orders;
 use std::{collections::BTreeSet, sync::Arc};
 
 use axum::{extract::State, http::Uri};
-use maud::{Markup, html};
+use maud::{Html, html};
 use tokio::time::{self, Duration, Instant};
 
 use self::{
@@ -166,7 +166,7 @@ impl AuditSummary {
     }
 
     /// The result: green if correct under a test, red if not correct, and otherwise uncoloured.
-    fn lock_outcome(&self) -> Markup {
+    fn lock_outcome(&self) -> Html {
         let Some(lock_outcome) = self.lock_outcome else {
             return html! { span.pill { "nothing sold" } };
         };
@@ -199,7 +199,7 @@ fn untested_reason(tested: Tested) -> Option<&'static str> {
     })
 }
 
-fn row(recent: &RecentProduct, audited: Option<&AuditSummary>) -> Markup {
+fn row(recent: &RecentProduct, audited: Option<&AuditSummary>) -> Html {
     let RecentProduct { product, lock: strategy, .. } = recent;
     let recorded = audited.and_then(|audit_summary| audit_summary.last_lock.as_deref());
     let lock = strategy.map(|id| id.name()).or(recorded);
@@ -234,7 +234,7 @@ fn row(recent: &RecentProduct, audited: Option<&AuditSummary>) -> Markup {
 }
 
 /// Links to the remaining products of a family.
-fn folded_row(prefix: &str, products: &[RecentProduct]) -> Markup {
+fn folded_row(prefix: &str, products: &[RecentProduct]) -> Html {
     html! {
         tr.folded {
             td colspan=(COLUMNS.len() + 1) {
@@ -295,7 +295,7 @@ fn draw(
     evidence: &AuditInput,
     query: &str,
     local_clock: &str,
-) -> Markup {
+) -> Html {
     let audit_summary = AuditSummary::of(evidence);
     let AuditSummary { tally, verdict, .. } = &audit_summary;
     let (holders, caption) = holders(tally, &evidence.history);

@@ -6,7 +6,7 @@ pub mod lessons;
 
 use std::sync::Arc;
 
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 use strum::VariantArray;
 
 use self::lessons::Start;
@@ -18,7 +18,7 @@ use locklab_report::html::prose;
 use locklab_shop::{stock::ledger::Tally, strategy::StrategyId};
 
 /// The field for the admin token. The script remembers the token until the tab is closed.
-pub fn token() -> Markup {
+pub fn token() -> Html {
     html! {
         label {
             span { "Admin token" }
@@ -29,11 +29,11 @@ pub fn token() -> Markup {
     }
 }
 
-fn transactions_guide() -> Markup {
+fn transactions_guide() -> Html {
     html! { a.button href="/docs/transactions.md" { "The fix in your ORM" } }
 }
 
-fn recent(races: &[Arc<Race>]) -> Markup {
+fn recent(races: &[Arc<Race>]) -> Html {
     html! {
         @if !races.is_empty() {
             h2 { "Recent races" }
@@ -67,7 +67,7 @@ pub fn one(race: &Race, start: Start) -> Page {
 }
 
 /// The number of the lesson, and the parameters of the race.
-fn settings(race: &Race) -> Markup {
+fn settings(race: &Race) -> Html {
     let number = Lesson::VARIANTS.iter().take_while(|it| **it != race.wanted.lesson).count() + 1;
     let labels = [("buyers", "buyers"), ("stock", "stock"), ("work", "work"), ("ttl", "TTL")];
     html! {
@@ -81,21 +81,21 @@ fn settings(race: &Race) -> Markup {
 }
 
 /// The part of the page that changes: the progress of the race, and later its result.
-pub fn state(race: &Race, start: Start) -> Markup {
+pub fn state(race: &Race, start: Start) -> Html {
     html! {
         div #race {
             @match race.ended() {
                 None => {
-                    (PreEscaped(race.drawn()))
+                    (Html::from_already_escaped(race.drawn()))
                     form.cancel method="post" action=(format!("/races/{}/cancel", race.id)) {
                         @if start.needs_form { div.fields { (token()) } }
                         button type="submit" { "Cancel" }
                     }
                 }
                 Some(ended) => {
-                    (PreEscaped(&ended.shown))
+                    (Html::from_already_escaped(ended.shown.clone()))
                     (actions(race, start))
-                    (PreEscaped(&ended.details))
+                    (Html::from_already_escaped(ended.details.clone()))
                     (reproduction(race, ended.report.is_ok()))
                 }
             }
@@ -103,7 +103,7 @@ pub fn state(race: &Race, start: Start) -> Markup {
     }
 }
 
-fn actions(race: &Race, start: Start) -> Markup {
+fn actions(race: &Race, start: Start) -> Html {
     let mut query = form_urlencoded::Serializer::new(String::new());
     query.extend_pairs(&race.wanted.values);
     let next = Lesson::VARIANTS.iter().skip_while(|it| **it != race.wanted.lesson).nth(1);
@@ -150,7 +150,7 @@ fn actions(race: &Race, start: Start) -> Markup {
 }
 
 /// The command line of a race, and links to its report.
-fn reproduction(race: &Race, has_report: bool) -> Markup {
+fn reproduction(race: &Race, has_report: bool) -> Html {
     let report = |format: &str, label: &str| {
         let id = &race.id;
         html! {
@@ -179,7 +179,7 @@ fn reproduction(race: &Race, has_report: bool) -> Markup {
 /// Renders the progress of a race: its current step, the units sold, and the buyers that wait for
 /// the lock or are between read and write. `here` is `None` if buyers may be in other processes.
 /// The step has its own element, so that screen readers do not repeat it when a number changes.
-pub fn progress(what: &str, tally: Option<&Tally>, here: Option<(u32, u32)>) -> Markup {
+pub fn progress(what: &str, tally: Option<&Tally>, here: Option<(u32, u32)>) -> Html {
     html! {
         @let what = if what.is_empty() { "Starting the race" } else { what };
         p #race-doing .busy role="status" { strong { (prose(what)) "…" } }

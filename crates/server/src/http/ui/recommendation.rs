@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use axum::extract::{RawQuery, State};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::http::{
     state::App,
@@ -84,7 +84,7 @@ fn link(decision: &Decision, changed: &Question, answer: &Answer) -> String {
     format!("/which?{}", answers.chain(inputs).collect::<Vec<_>>().join("&"))
 }
 
-fn choices(decision: &Decision, question: &Question, chosen: &Answer) -> Markup {
+fn choices(decision: &Decision, question: &Question, chosen: &Answer) -> Html {
     html! {
         div.question role="group" aria-label=(question.text) {
             p { (question.text) }
@@ -99,7 +99,7 @@ fn choices(decision: &Decision, question: &Question, chosen: &Answer) -> Markup 
 }
 
 /// Says so if the query's answer was replaced by the default. Old links must still open.
-fn unknown_answer(query: &[(String, String)], question: &Question, chosen: &Answer) -> Markup {
+fn unknown_answer(query: &[(String, String)], question: &Question, chosen: &Answer) -> Html {
     let given = query.iter().find(|(name, _)| name == question.name);
     html! {
         @if let Some((name, value)) = given.filter(|(_, value)| value != chosen.value) {
@@ -111,7 +111,7 @@ fn unknown_answer(query: &[(String, String)], question: &Question, chosen: &Answ
 }
 
 /// A form for the figures that the advice depends on, if there are any.
-fn inputs(query: &[(String, String)], decision: &Decision) -> Markup {
+fn inputs(query: &[(String, String)], decision: &Decision) -> Html {
     let typed = |name: &str| query.iter().find(|(it, _)| it == name).map(|(_, text)| text);
     html! {
         @if !decision.inputs.is_empty() {
@@ -133,7 +133,7 @@ fn inputs(query: &[(String, String)], decision: &Decision) -> Markup {
     }
 }
 
-fn card(app: &App, decision: &Decision) -> Markup {
+fn card(app: &App, decision: &Decision) -> Html {
     let advice = &decision.advice;
     let measured = advice.measured_as.and_then(|id| docs::measured(id.name()));
     html! {
@@ -177,7 +177,7 @@ fn card(app: &App, decision: &Decision) -> Markup {
 }
 
 /// A strategy's figures from `docs/benchmarks.md`.
-fn cost(measured: &Measured) -> Markup {
+fn cost(measured: &Measured) -> Html {
     html! {
         dl.cost {
             div { dt { "Throughput, hot key" } dd { (measured.hot_key_throughput) small { " /s" } } }
@@ -194,7 +194,7 @@ fn cost(measured: &Measured) -> Markup {
 }
 
 /// Starts a race between the strategy and no lock, or says how to enable that.
-fn race(app: &App, strategy: Option<StrategyId>) -> Markup {
+fn race(app: &App, strategy: Option<StrategyId>) -> Html {
     let Some(definition) = strategy.map(StrategyId::definition) else {
         return html! { a.button href="/?lesson=pause" { "See a lock fail" } };
     };
@@ -215,7 +215,7 @@ fn race(app: &App, strategy: Option<StrategyId>) -> Markup {
 }
 
 /// Tested Redis lock or semaphore code, and how to test your own.
-fn workers(decision: &Decision) -> Markup {
+fn workers(decision: &Decision) -> Html {
     let (title, examples) = match decision.advice.strategy {
         _ if decision.holders().is_some() => ("Tested Redis semaphore code", SEMAPHORE_EXAMPLES),
         Some(StrategyId::Safe | StrategyId::Watchdog) => ("Tested Redis lock code", &EXAMPLES[..]),

@@ -1,7 +1,7 @@
 //! The HTML view of `/strategies`: a shortlist, then each strategy's guarantee, cost and
 //! availability.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::http::ui::{self, Page, docs};
 use locklab_report::html::prose;
@@ -125,7 +125,7 @@ fn costs(strategy: &Definition) -> Option<[String; 3]> {
     ])
 }
 
-fn cost_list(strategy: &Definition) -> Markup {
+fn cost_list(strategy: &Definition) -> Html {
     html! {
         @if let Some(costs) = costs(strategy) {
             dl.costs {
@@ -138,7 +138,7 @@ fn cost_list(strategy: &Definition) -> Markup {
 }
 
 /// Unlike throughput, round trips can be compared between data stores.
-fn round_trips(id: StrategyId) -> Markup {
+fn round_trips(id: StrategyId) -> Html {
     html! {
         dl.costs {
             @if let Some(measured) = docs::measured(id.name()) {
@@ -148,7 +148,7 @@ fn round_trips(id: StrategyId) -> Markup {
     }
 }
 
-fn card(ShortlistEntry { id, title, use_if, risk, also }: &ShortlistEntry) -> Markup {
+fn card(ShortlistEntry { id, title, use_if, risk, also }: &ShortlistEntry) -> Html {
     let link = |id: &StrategyId| {
         html! { a href={ "#" (id.name()) } { (ui::strategy_name(id.name())) } }
     };
@@ -167,7 +167,7 @@ fn card(ShortlistEntry { id, title, use_if, risk, also }: &ShortlistEntry) -> Ma
     }
 }
 
-fn entry(strategy: StrategyId, unavailable: Option<&str>, requires_token: bool) -> Markup {
+fn entry(strategy: StrategyId, unavailable: Option<&str>, requires_token: bool) -> Html {
     let definition = strategy.definition();
     let (class, guarantee) = guarantee(definition.expected);
     let costs = costs(definition).unwrap_or_else(|| COSTS.map(|_| "–".to_owned()));

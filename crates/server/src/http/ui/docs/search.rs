@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::markdown::Section;
 use locklab_report::counted;
@@ -34,7 +34,7 @@ struct Hit<'a> {
 }
 
 /// Lists the sections that contain every word of the query, the best match first.
-pub fn results(query: &str, pages: &[Source<'_>]) -> Markup {
+pub fn results(query: &str, pages: &[Source<'_>]) -> Html {
     let query = query.to_lowercase();
     let terms: Vec<&str> = query.split_whitespace().take(TERMS_MAX).map(stem).collect();
     let hits = find(&terms, pages);
@@ -139,7 +139,7 @@ fn is_named(section: &Section, terms: &[&str]) -> bool {
 
 /// The words around the first match, with all matches marked. They come from the page's
 /// description if only that matches.
-fn excerpt(text: &str, about: &str, terms: &[&str]) -> Markup {
+fn excerpt(text: &str, about: &str, terms: &[&str]) -> Html {
     let is_match = |word: &&str| terms.iter().any(|term| matches(&word.to_lowercase(), term) > 0);
     let text = [text, about].into_iter().find(is_match).unwrap_or(text);
     let words: Vec<&str> = text.split_whitespace().collect();

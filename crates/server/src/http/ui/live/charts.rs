@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use maud::Markup;
+use maud::Html;
 use strum::VariantArray;
 
 use super::{
@@ -151,7 +151,7 @@ const CHARTS: [Chart; 12] = [
 ];
 
 /// Each chart with its drawing.
-pub fn draw(store: &TimeSeriesStore) -> impl IntoIterator<Item = (Chart, Markup)> {
+pub fn draw(store: &TimeSeriesStore) -> impl IntoIterator<Item = (Chart, Html)> {
     let axis = TimeAxis::of(store);
     let steps = axis.steps();
     // A sample covers the time before its position.
@@ -172,7 +172,7 @@ pub fn draw(store: &TimeSeriesStore) -> impl IntoIterator<Item = (Chart, Markup)
         let mut points = series.lines.iter().flat_map(|(_, line)| &line.points);
         let is_notable = points.any(|(_, value)| *value > chart.limit.unwrap_or_default());
         if [ADDED_LATENCY_ID, SCHEDULER_WAIT_ID].contains(&chart.id) && !is_notable {
-            return (chart, Markup::default());
+            return (chart, Html::default());
         }
         (chart, svg::course_with_cuts(&series, &axis.labels(), &axis.cuts(), &starts, CHART_WIDTH))
     })
@@ -378,8 +378,10 @@ mod tests {
         let is_in_bucket = |line: &Curve| (50.0..=100.0).contains(&line.points[0].1);
         assert_eq!(lines.iter().filter(|(_, line)| is_in_bucket(line)).count(), 2);
 
-        let empty = draw(&store).into_iter().filter(|(_, drawing)| drawing.0.is_empty());
-        let titles = Vec::from_iter(empty.map(|(chart, _)| chart.title));
+        let title_if_empty = |(chart, drawing): (Chart, Html)| {
+            drawing.into_string().is_empty().then_some(chart.title)
+        };
+        let titles = Vec::from_iter(draw(&store).into_iter().filter_map(title_if_empty));
         assert_eq!(titles, ["Added latency", "Scheduler wait"]);
     }
 
@@ -395,8 +397,8 @@ mod tests {
         store.add(start + Duration::from_secs(1), reading, BTreeMap::new());
         let run = RunSettings { run_id: None, lock: StrategyId::Safe, retry: None, mistake: None };
         store.seconds[0].runs.push((run, RunCounts::default()));
-        let (_, drawing) = draw(&store).into_iter().last().unwrap();
-        assert!(drawing.0.contains(">A</text>"), "{}", drawing.0);
+        let drawing = draw(&store).into_iter().last().unwrap().1.into_string();
+        assert!(drawing.contains(">A</text>"), "{drawing}");
     }
 
     #[test]

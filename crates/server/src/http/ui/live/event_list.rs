@@ -3,7 +3,7 @@
 
 use std::cmp::Reverse;
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use tokio::time::Instant;
 
 use super::{charts::MARK, runs};
@@ -11,7 +11,7 @@ use crate::http::ui::live_data::time_series::TimeSeriesStore;
 use locklab_report::html::prose;
 
 /// The list, the newest event first. Each line begins with its mark in the charts.
-pub fn render(store: &TimeSeriesStore) -> Markup {
+pub fn render(store: &TimeSeriesStore) -> Html {
     let runs = runs::marked(store).into_iter().rev();
     let mut events =
         Vec::from_iter(runs.map(|(marker, run)| (run.ended, marker.to_string(), run.describe())));

@@ -1,6 +1,6 @@
 //! The page that configures and starts a race.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use strum::VariantArray;
 
 use super::{
@@ -60,7 +60,7 @@ fn suitable(lesson: Lesson) -> impl Iterator<Item = &'static Definition> {
 }
 
 /// Says how to get PostgreSQL, or what is wrong with the configured one.
-fn missing_postgres(app: &App) -> Markup {
+fn missing_postgres(app: &App) -> Html {
     let definition = StrategyId::PostgresRow.definition();
     let reason = app.backends.unavailable_reason(definition.id).unwrap_or_default();
     html! {
@@ -115,7 +115,7 @@ struct Form<'a> {
 }
 
 impl Form<'_> {
-    fn draw(&self) -> Markup {
+    fn draw(&self) -> Html {
         html! {
             form.race.panel method="post" action="/races" {
                 input type="hidden" name="lesson" value=(<&str>::from(self.lesson));
@@ -143,13 +143,13 @@ impl Form<'_> {
     }
 
     /// A field of the form, if the lesson has this parameter.
-    fn field(&self, name: &str, label: &str, input: &Markup, hint: &str) -> Markup {
+    fn field(&self, name: &str, label: &str, input: &Html, hint: &str) -> Html {
         html! {
             @if self.lesson.takes(name) { label { span { (label) } (input) small { (hint) } } }
         }
     }
 
-    fn input(&self, name: &str, values: Values) -> Markup {
+    fn input(&self, name: &str, values: Values) -> Html {
         html! {
             @match values {
                 Values::Numbers(min, max) => {
@@ -176,7 +176,7 @@ impl Form<'_> {
         }
     }
 
-    fn retry_policy(&self) -> Markup {
+    fn retry_policy(&self) -> Html {
         let is_chosen = |policy: &RetryPolicy| self.text("retry") == policy.name();
         let input = html! {
             select name="retry" {
@@ -188,7 +188,7 @@ impl Form<'_> {
         self.field("retry", "Retry policy", &input, "used while the lock is taken")
     }
 
-    fn mistakes(&self) -> Markup {
+    fn mistakes(&self) -> Html {
         html! {
             fieldset.mistakes {
                 legend { "Mistake" }
@@ -203,7 +203,7 @@ impl Form<'_> {
         }
     }
 
-    fn strategies(&self) -> Markup {
+    fn strategies(&self) -> Html {
         let Self { app, given, lesson, .. } = self;
         let locks = given.iter().filter(|(name, _)| name == "lock");
         let given: Vec<&str> = locks.map(|(_, lock)| lock.as_str()).collect();

@@ -1,6 +1,6 @@
 //! The first page: what Locklab is, an example race, and where to go next.
 
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 
 use super::{
     lessons::{self, Start},
@@ -60,7 +60,7 @@ pub async fn page(app: &App) -> Page {
 }
 
 /// The commands of the README's quick start, for this server.
-fn commands(app: &App) -> Markup {
+fn commands(app: &App) -> Html {
     let needs_token = app.admin_token.is_some();
     html! {
         div.section-head {
@@ -83,7 +83,7 @@ fn commands(app: &App) -> Markup {
 }
 
 /// The report of `check-app` that the manual shows, and that a test keeps real.
-fn finding() -> Markup {
+fn finding() -> Html {
     let sample =
         CHECK_APP_PAGE.split("```").nth(1).unwrap_or_default().trim_start_matches("text\n");
     html! {
@@ -100,7 +100,7 @@ fn finding() -> Markup {
 }
 
 /// The example race. While it is pending, the script polls this page and replaces the element.
-fn example(state: &State) -> Markup {
+fn example(state: &State) -> Html {
     html! {
         section #example data-pending[state.is_none()] aria-label="Example race" {
             @match state.as_deref() {
@@ -111,7 +111,7 @@ fn example(state: &State) -> Markup {
                         @if let Some(redis) = redis { ", using " (redis) }
                         "."
                     }
-                    (PreEscaped(cards))
+                    (Html::from_already_escaped(cards.clone()))
                 }
                 Some(Err(reason)) => p.panel.notice {
                     strong { "The example race could not run. " } (reason)

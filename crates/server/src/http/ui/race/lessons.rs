@@ -1,6 +1,6 @@
 //! The lessons as cards, and the buttons that start them.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use strum::VariantArray;
 
 use crate::http::{races::presets::Lesson, state::App};
@@ -26,7 +26,7 @@ impl Start {
         lesson == Lesson::Transaction && !self.has_postgres
     }
 
-    pub fn button(self, lesson: Lesson, class: &str, label: &str) -> Markup {
+    pub fn button(self, lesson: Lesson, class: &str, label: &str) -> Html {
         let name = <&str>::from(lesson);
         html! {
             @if self.needs_form || self.lacks_postgres(lesson) || lesson == Lesson::Mistake {
@@ -42,7 +42,7 @@ impl Start {
 }
 
 /// A card for each lesson other than `except`.
-pub fn cards(start: Start, heading: &str, except: Option<Lesson>) -> Markup {
+pub fn cards(start: Start, heading: &str, except: Option<Lesson>) -> Html {
     html! {
         div.section-head {
             h2 { (heading) }
@@ -69,7 +69,7 @@ pub fn cards(start: Start, heading: &str, except: Option<Lesson>) -> Markup {
 type Bar = (i32, i32, i32, &'static str);
 
 /// An icon in the visual language of the timelines. It shows no recorded data.
-fn sketch(lesson: Lesson) -> Markup {
+fn sketch(lesson: Lesson) -> Html {
     let bars: &[Bar] = match lesson {
         Lesson::NoLock => &[
             (0, 0, 62, "overlap"),
