@@ -2,7 +2,7 @@
 
 Usage: python3 checkers/benches/real-bugs/run.py LOCKLAB [NAME[@VERSION]...]
 
-It needs PostgreSQL, Redis, psql, curl, Python 3.11, and Node 20 with npm. CHECK_APP_FLAGS replaces the
+It needs PostgreSQL, Redis, psql, curl, Python 3.11, and Node 26 with npm. CHECK_APP_FLAGS replaces the
 default limits of a check. Packages and JSON reports are kept in .venv/real-bugs/.
 """
 

@@ -122,7 +122,7 @@ function onResource(id, type, triggerId, resource) {
   origins.set(resource, origin);
   if (type === 'PROMISE' && !isUnchained && sites[0] && isFile(sites[0])) awaited.add(resource);
   // Vite maps a printed trace itself, which goes wrong if Node has done so before.
-  if (process.sourceMapsEnabled && sites.some(isEvaluatedModule)) process.setSourceMapsEnabled(false);
+  if (sites.some(isEvaluatedModule)) Module.setSourceMapsSupport(false);
 
   const driver = isUnchained && sites[0]?.isConstructor() ? packageOf(sites[1]) : '';
   if (drivers.has(driver)) {
@@ -251,30 +251,14 @@ function observeSockets(method, observer) {
   };
 }
 
-/** Leaves out packages, or errors would name sources that most packages do not ship. */
-function enableSourceMaps() {
-  if (Module.setSourceMapsSupport) {
-    Module.setSourceMapsSupport(true, { nodeModules: false });
-    return;
-  }
-  // Node before 22.14 lacks that option, so it must not see the comment that names a package's map.
-  const compile = Reflect.get(Module.prototype, '_compile');
-  /** @type {(this: Module, code: string, file: string, ...rest: unknown[]) => unknown} */
-  function compileWithoutMap(code, file, ...rest) {
-    const text = PACKAGE.test(file) ? code.replace(/\n\/\/# sourceMappingURL=[\w.-]+\s*$/, '') : code;
-    return compile.call(this, text, file, ...rest);
-  }
-  Reflect.set(Module.prototype, '_compile', compileWithoutMap);
-  process.setSourceMapsEnabled(true);
-}
-
 function install() {
   fs.watch(`${__dirname}/stacks`, { persistent: false }, quietly(updateTracing)).on('error', () => {});
   // A command that starts during a replay has loaded its modules by the time that it connects.
   observeSockets('connect', quietly(updateTracing));
   observeSockets('write', quietly(onWrite));
   process.on('SIGURG', quietly(writeStacks));
-  if (!process.sourceMapsEnabled) enableSourceMaps();
+  // Without packages, or errors would name sources that most packages do not ship.
+  if (!Module.getSourceMapsSupport().enabled) Module.setSourceMapsSupport(true, { nodeModules: false });
 }
 
 // Deno obeys NODE_OPTIONS too, and would hang in `fs.watch`.
