@@ -285,7 +285,7 @@ async fn capacity() {
     let image = Some("images/capacity.svg".to_owned());
     let example = Example { command, printed: String::new(), image };
     let printed = run_with_image(&example, binary.as_deref()).await;
-    let (results, _) = printed.split_once("\n  Settings\n").unwrap();
+    let (results, _) = printed.split_once("\n  Where the time went").unwrap();
     if binary.is_some() {
         let page = page.replace(&format!("```text\n{documented}"), &format!("```text\n{results}"));
         return fs::write(format!("{DOCS}/capacity.md"), page).unwrap();
