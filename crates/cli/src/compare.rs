@@ -199,7 +199,7 @@ pub(super) fn sized_pools(matches: &ArgMatches) -> Vec<Backend> {
 
 /// Parses a rate, also as reports print it: `400/s`.
 fn rate(text: &str) -> Result<f64, String> {
-    let text = text.strip_suffix("/s").unwrap_or(text);
+    let text = text.trim_suffix("/s");
     // A decimal rate is rarely padded to three digits, but many locales write 1500 as 1.500.
     if let Some((whole, fraction)) = text.split_once('.')
         && !whole.is_empty()

@@ -100,7 +100,7 @@ fn parse_backend(name: &str) -> Result<Backend, String> {
 }
 
 fn parse_latency(text: &str) -> Result<Duration, String> {
-    let latency = duration::parse_flag(text.strip_prefix('+').unwrap_or(text)).ok();
+    let latency = duration::parse_flag(text.trim_prefix('+')).ok();
     latency.filter(|it| *it <= Duration::from_secs(LATENCY_MAX_SECS)).ok_or_else(|| {
         format!(
             "expected a duration from 0 to {LATENCY_MAX_SECS}s, such as 2ms, or one for each \

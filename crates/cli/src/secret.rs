@@ -21,7 +21,7 @@ impl Secret {
     /// Removes the quotes around a URL. Programs that read variables from a file may leave them.
     pub(super) fn unquote(&mut self) {
         for quote in ['"', '\''] {
-            let inner = self.0.strip_prefix(quote).and_then(|text| text.strip_suffix(quote));
+            let inner = self.0.strip_circumfix(quote, quote);
             if let Some(inner) = inner {
                 self.0 = inner.to_owned();
             }

@@ -91,7 +91,7 @@ pub(super) fn is_statistic(heading: &str) -> bool {
     let is_minimum = words.first().is_some_and(|it| it == "min") && words.len() > 1;
     is_minimum
         || words.iter().any(|word| is_in(STATISTICS, word) || is_percentile(word))
-        || words.windows(2).any(|pair| pair[0] == "p" && is_number(&pair[1]))
+        || words.array_windows().any(|[one, next]| one == "p" && is_number(next))
         || words.iter().any(|word| is_number(word) && heading.contains(&format!("{word}%")))
 }
 

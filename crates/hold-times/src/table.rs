@@ -254,7 +254,7 @@ impl<'a> Layout<'a> {
     fn label(&self, row: &Row<'_>) -> Label {
         let is_text = |cell: &&&str| cell.as_bytes().first().is_some_and(u8::is_ascii_alphabetic);
         let Some(text) = row.cells.iter().find(is_text) else { return Label::Sample };
-        let mut words = text.strip_suffix(':').unwrap_or(text).split([' ', ':']);
+        let mut words = text.trim_suffix(':').split([' ', ':']);
         let first = words.next().map_or(Label::Sample, Label::of);
         let Some(last) = words.next_back() else { return first };
         match if let Label::Sample = first { Label::of(last) } else { first } {

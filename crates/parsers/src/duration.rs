@@ -39,7 +39,7 @@ pub fn parse(text: &str, bare: BareUnit) -> Option<Duration> {
         let is_of_number = |byte: &u8| byte.is_ascii_digit() || *byte == b'.';
         let (number, next) = rest.split_at(rest.bytes().take_while(is_of_number).count());
         let is_bare = number == text;
-        let next = next.strip_prefix(' ').unwrap_or(next);
+        let next = next.trim_prefix(' ');
         let (unit, next) = next.split_at(next.bytes().take_while(|it| !is_of_number(it)).count());
         let micros = match bare {
             BareUnit::Micros if is_bare => 1,

@@ -362,7 +362,7 @@ fn simulation_seed_reproduces_the_manuals_output() {
     let case = Case { strategy, troubles: faults, processes: 2, is_hasty: false };
     let explanation = locklab_simulator::explain(&case, 1, None).unwrap();
     let (trace, _) = explanation.split_once("  Lock timeline:").unwrap();
-    let lines = trace.trim_end().lines().map(|line| line.strip_prefix("  ").unwrap_or(line));
+    let lines = trace.trim_end().lines().map(|line| line.trim_prefix("  "));
     let trace = lines.collect::<Vec<_>>().join("\n");
     let page = fs::read_to_string(format!("{DOCS}/simulation.md")).unwrap();
     assert!(page.contains(&format!("```\n{trace}\n```")), "{trace}");

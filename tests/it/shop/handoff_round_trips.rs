@@ -155,7 +155,7 @@ async fn race(
     *gate.0.lock() = Some(Vec::new());
     let (replies, ()) = tokio::join!(server.race(CLIENTS, &query), rounds);
     assert_eq!(count(&replies, "sold"), CLIENTS, "{lock}");
-    sold_in.windows(2).map(|pair| pair[1] - pair[0]).collect()
+    sold_in.array_windows().map(|[one, next]| next - one).collect()
 }
 
 /// The strategy's round trips in the manual.

@@ -81,7 +81,7 @@ impl Dashboard {
 /// The selector and the label in `label_values(selector, label)` of a variable.
 fn selected(variable: &Value) -> Option<(&str, &str)> {
     let query = variable["query"]["query"].as_str()?;
-    let arguments = query.strip_prefix("label_values(")?.strip_suffix(')')?;
+    let arguments = query.strip_circumfix("label_values(", ')')?;
     arguments.rsplit_once(", ")
 }
 

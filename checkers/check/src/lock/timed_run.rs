@@ -297,7 +297,7 @@ fn has_traffic_gap(case: &Case<'_>, until: Instant, period: Duration) -> bool {
         let times = steps.filter(|it| is_counted(it)).map(Step::finished);
         let mut times: Vec<Instant> = times.filter(|at| *at <= until).collect();
         times.sort();
-        times.windows(2).any(|pair| pair[1] - pair[0] >= gap)
+        times.array_windows().any(|&[one, next]| next - one >= gap)
     };
     has_gap(|_| true, period.mul_f64(0.9))
         || case.args.holders > 1 && has_gap(Step::mutates, period.mul_f64(0.98))

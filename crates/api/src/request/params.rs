@@ -341,7 +341,7 @@ fn compression(headers: &HeaderMap) -> Option<&'static str> {
 
 fn parse_members(bytes: &[u8]) -> Result<Vec<(String, Value)>, Problem> {
     // Strip a byte order mark.
-    let bytes = bytes.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(bytes);
+    let bytes = bytes.trim_prefix(b"\xEF\xBB\xBF");
     // JSON has no zero bytes, but ASCII text in UTF-16 has one in every pair.
     if bytes.iter().take(4).any(|byte| *byte == 0) {
         return Err(Problem::malformed_body("the body is in UTF-16 or UTF-32; send it in UTF-8"));

@@ -107,7 +107,7 @@ fn half_width(caption: &Html, draw: impl Fn(i32) -> Html) -> Html {
 
 /// Whether a curve has different values at the same x, which its chart shows as a whisker.
 fn has_range(points: &[(f64, f64)]) -> bool {
-    points.windows(2).any(|pair| pair[0].0 == pair[1].0 && pair[0].1 != pair[1].1)
+    points.array_windows().any(|[one, next]| one.0 == next.0 && one.1 != next.1)
 }
 
 /// Draws the rows of strategy, retry policy, throughput, latency, failures and attempts as bars.

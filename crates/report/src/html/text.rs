@@ -45,7 +45,7 @@ fn render_word(word: &str) -> Html {
 pub fn is_guide(text: &str) -> bool {
     let is_name = |it: &str| it.chars().all(|c| c.is_ascii_alphanumeric() || c == '-');
     let (path, anchor) = text.split_once('#').unwrap_or((text, ""));
-    let page = path.strip_prefix("docs/").and_then(|it| it.strip_suffix(".md"));
+    let page = path.strip_circumfix("docs/", ".md");
     page.is_some_and(is_name) && is_name(anchor)
 }
 
@@ -64,7 +64,7 @@ pub(super) fn first_sentence(text: &str) -> (&str, &str) {
     let is_in_code = |end: usize| !text[..end].matches('`').count().is_multiple_of(2);
     match text.match_indices(". ").find(|(end, _)| !is_in_code(*end)) {
         Some((end, _)) => (&text[..end], &text[end + 2..]),
-        None => (text.strip_suffix('.').unwrap_or(text), ""),
+        None => (text.trim_suffix('.'), ""),
     }
 }
 

@@ -184,7 +184,8 @@ mod tests {
             .windows(2)
             .map(|it| (it[1].offset - it[0].offset).as_secs_f64() * 4_000.0)
             .collect();
-        let repeats = arrivals.windows(2).filter(|it| it[0].product == it[1].product).count();
+        let repeats =
+            arrivals.array_windows().filter(|[one, next]| one.product == next.product).count();
         for (measured, expected) in [
             (sample::mean(&gaps), 1.0),
             (sample::deviation(&gaps), 1.0),

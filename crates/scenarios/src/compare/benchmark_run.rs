@@ -331,7 +331,7 @@ fn share_in_time(ended_ns: u64, until_ns: u64, work: Duration) -> f64 {
 fn longest_gap(began_ns: u64, mut sold_ns: Vec<u64>, ended_ns: u64) -> u64 {
     sold_ns.extend([began_ns, ended_ns]);
     sold_ns.sort_unstable();
-    sold_ns.windows(2).map(|pair| pair[1] - pair[0]).max().unwrap_or_default()
+    sold_ns.array_windows().map(|[one, next]| next - one).max().unwrap_or_default()
 }
 
 /// The share of all cores that was used. Servers that are not embedded do not count.

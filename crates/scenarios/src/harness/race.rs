@@ -86,7 +86,7 @@ impl Race {
         let overlap = || {
             let mut spans = Vec::from_iter(entries.iter().map(|it| (it.began_ns, it.ended_ns)));
             spans.sort_unstable();
-            spans.windows(2).any(|pair| pair[1].0 < pair[0].1)
+            spans.array_windows().any(|[one, next]| next.0 < one.1)
         };
         let has_met = *contended > 0 || entries.iter().any(is_rejected);
         is_atomic || has_met || waits_unseen && overlap()

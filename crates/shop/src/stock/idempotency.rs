@@ -59,7 +59,7 @@ impl FromStr for IdempotencyKey {
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
         // The draft wants a quoted string; most clients send it bare.
-        let quoted = text.strip_prefix('"').and_then(|text| text.strip_suffix('"'));
+        let quoted = text.strip_circumfix('"', '"');
         let key = quoted.unwrap_or(text);
         let visible = key.bytes().all(|c| c.is_ascii_graphic() && c != b'"');
         if visible && (1..=KEY_MAX).contains(&key.len()) {

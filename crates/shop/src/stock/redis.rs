@@ -380,7 +380,7 @@ fn tally(
 /// the stock.
 pub fn number(text: &str) -> Result<i64, BackendError> {
     // "007" is rejected as well: Redis cannot increment it.
-    let digits = text.strip_prefix('-').unwrap_or(text);
+    let digits = text.trim_prefix('-');
     let is_plain = text == "0" || digits.starts_with(|first: char| ('1'..='9').contains(&first));
     let parsed = text.parse().ok().filter(|_| is_plain);
     parsed.ok_or_else(|| refused(format!("the stock is not a number: {text:?}")))

@@ -72,7 +72,7 @@ fn is_token(text: &str) -> bool {
     let cases =
         Vec::from_iter(text.chars().filter(|it| it.is_alphabetic()).map(char::is_uppercase));
     let capitals = cases.iter().filter(|is_upper| **is_upper).count();
-    let changes = cases.windows(2).filter(|pair| pair[0] != pair[1]).count();
+    let changes = cases.array_windows().filter(|[one, next]| one != next).count();
     text.len() >= TOKEN_MIN && changes >= 3 && capitals * 4 >= cases.len()
 }
 

@@ -74,7 +74,7 @@ async fn receive(client: &mut Peer, to: &str, session: &mut Session) -> Result<S
         match next_line(client).await? {
             line if line == "." => break,
             _ if message.len() > MESSAGE_MAX => return Err(oversized()),
-            line => message.extend([line.strip_prefix('.').unwrap_or(&line), "\n"]),
+            line => message.extend([line.trim_prefix('.'), "\n"]),
         }
     }
     // The other headers are dates, ids and boundaries.

@@ -90,12 +90,12 @@ fn has_prefix(set: &BTreeSet<Vec<u8>>, prefix: &[u8]) -> bool {
 }
 
 pub(super) fn precedes_cut(text: &[u8], end: usize) -> bool {
-    let after = text[end..].strip_prefix(b" ").unwrap_or(&text[end..]);
+    let after = text[end..].trim_prefix(b" ");
     ELLIPSES.iter().any(|ellipsis| after.starts_with(ellipsis.as_bytes()))
 }
 
 pub(super) fn follows_cut(text: &[u8], start: usize) -> bool {
-    let before = text[..start].strip_suffix(b" ").unwrap_or(&text[..start]);
+    let before = text[..start].trim_suffix(b" ");
     ELLIPSES.iter().any(|ellipsis| before.ends_with(ellipsis.as_bytes()))
 }
 

@@ -268,7 +268,7 @@ fn without(url: &Url, names: &[&str]) -> Url {
 /// An address without the brackets that it has in a URL: no certificate is for those. `None` if
 /// there are none.
 fn strip_brackets(host: &str) -> Option<String> {
-    Some(host.strip_prefix('[')?.strip_suffix(']')?.to_owned())
+    Some(host.strip_circumfix('[', ']')?.to_owned())
 }
 
 /// Whether a URL leads to a Unix socket.

@@ -18,7 +18,7 @@ use crate::{
 /// The owner of a node, which is the node's name without its number. Curator's mark `_c_` is left
 /// out too, because it says nothing about the owner.
 fn owner(node: &str) -> Owner {
-    let name = node.strip_prefix("_c_").unwrap_or(node);
+    let name = node.trim_prefix("_c_");
     Owner::Token(name.trim_end_matches(|it: char| it.is_ascii_digit() || it == '-').to_owned())
 }
 

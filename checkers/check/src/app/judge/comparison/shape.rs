@@ -230,7 +230,7 @@ impl Matcher<'_> {
                     .is_some_and(|it| (it - offset).abs() <= tolerance + self.clock.length),
                 Token::Numbers(parts) => self.matches_tokens(parts, &tokens::numbers(text)),
                 Token::Generated { prefix, at, suffix } => {
-                    let core = text.strip_prefix(prefix).and_then(|it| it.strip_suffix(suffix));
+                    let core = text.strip_circumfix(prefix, suffix);
                     core.is_some_and(|it| self.bind(*at, it))
                 }
             })

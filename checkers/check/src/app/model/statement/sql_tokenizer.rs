@@ -154,7 +154,7 @@ impl<'a> Sql<'a> {
                     end,
                 });
             }
-            comment = token.strip_prefix("/*").and_then(|it| it.strip_suffix("*/")).or(comment);
+            comment = token.strip_circumfix("/*", "*/").or(comment);
             follows_space = kind.is_none();
         }
         Self { source, tokens, comment, is_truncated: end < source.len() }
@@ -356,7 +356,7 @@ impl<'a> Sql<'a> {
 pub(crate) fn map_quoted(literal: &str, map: impl Fn(&str) -> String) -> String {
     let parts = ["'", "E'", "e'", "\""].into_iter().find_map(|open| {
         let close = &open[open.len() - 1..];
-        Some((open, literal.strip_prefix(open)?.strip_suffix(close)?, close))
+        Some((open, literal.strip_circumfix(open, close)?, close))
     });
     let (open, content, close) = parts.unwrap_or(("", literal, ""));
     [open, &map(content), close].concat()

@@ -536,7 +536,7 @@ impl Database for Postgres {
 
 /// The values of a record, such as `(1,,"a ""b""")`.
 fn parse_image(image: &str) -> Row {
-    let fields = image.strip_prefix('(').and_then(|it| it.strip_suffix(')')).unwrap_or_default();
+    let fields = image.strip_circumfix('(', ')').unwrap_or_default();
     let mut row = Row::new();
     let mut value: Option<String> = None;
     let mut is_quoted = false;

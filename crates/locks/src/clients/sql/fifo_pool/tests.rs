@@ -115,7 +115,11 @@ impl Fixture {
     /// The time from the end of each handshake to the start of the next, in ms.
     fn backoffs(&self) -> Vec<u128> {
         let server = self.server.lock();
-        server.handshakes.windows(2).map(|pair| (pair[1] - pair[0] - LATENCY).as_millis()).collect()
+        server
+            .handshakes
+            .array_windows()
+            .map(|&[one, next]| (next - one - LATENCY).as_millis())
+            .collect()
     }
 }
 

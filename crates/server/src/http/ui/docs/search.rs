@@ -111,7 +111,7 @@ fn has_word(text: &str, term: &str) -> bool {
     text.match_indices(term).any(|(index, _)| {
         let rest = &text[index + term.len()..];
         !text[..index].ends_with(char::is_alphanumeric)
-            && !rest.strip_prefix('s').unwrap_or(rest).starts_with(char::is_alphanumeric)
+            && !rest.trim_prefix('s').starts_with(char::is_alphanumeric)
     })
 }
 
