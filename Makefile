@@ -64,7 +64,8 @@ export CARGO_PROFILE_DEV_DEBUG ?= $(if $(filter 0,$(RUST_BACKTRACE)),false,line-
 export CARGO_INCREMENTAL ?= 0
 
 # Several parts, so that each takes less than the 40 minutes of scripts/deadline.
-EXHAUSTIVE := test-variants test-check test-check-app test-cases test-client-cases test-kind-cases test-other-cases test-files
+EXHAUSTIVE := test-variants test-check test-check-app test-cases test-client-cases test-kind-cases test-lock-cases \
+  test-other-cases test-pairs test-files
 
 HOST := $(shell rustc --print host-tuple 2>/dev/null | tr a-z.- A-Z__)
 # The timeout keeps a test binary from hanging forever.
@@ -211,7 +212,8 @@ overload-matrix: install-backends build ## load every strategy and retry policy 
 
 .PHONY: help run dashboards dashboards-down binary build test-build test test-slow test-current \
   test-all test-required test-exhaustive test-variants test-check test-check-app test-cases \
-  test-client-cases test-kind-cases test-other-cases test-files case record-case test-current-cases test-nemesis \
+  test-client-cases test-kind-cases test-lock-cases test-other-cases test-pairs test-files case record-case \
+  test-current-cases test-nemesis \
   test-packages test-sql-parser lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check \
   test-image nemesis packages soak fuzz docs bench bench-real-bugs bench-instructions \
   bench-overload overload-matrix test-release-features

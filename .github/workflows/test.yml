@@ -78,8 +78,8 @@ jobs:
       fail-fast: false
       matrix:
         stage:
-          [test-check, test-client-cases, test-kind-cases, test-other-cases, test-files, test-current-cases,
-           test-packages, test-image, test-sql-parser, fuzz, bench-real-bugs, bare-machine]
+          [test-check, test-client-cases, test-kind-cases, test-lock-cases, test-other-cases, test-pairs, test-files,
+           test-current-cases, test-packages, test-image, test-sql-parser, fuzz, bench-real-bugs, bare-machine]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     container: *debian

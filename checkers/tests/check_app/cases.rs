@@ -19,6 +19,9 @@ const ORM_CASES: [(&str, &str); 3] =
 /// The families of the cases whose programs use an ORM or a driver in different ways.
 const CLIENT_FAMILIES: [&str; 6] = ["ar", "dj", "eloquent", "hard", "node", "oscar"];
 
+/// The families of the cases about Redis locks, and about the fixes that a check tries.
+const LOCK_FAMILIES: [&str; 2] = ["lock", "fix"];
+
 struct Case {
     name: String,
     verdict: String,
@@ -162,9 +165,17 @@ async fn exhaustive_kinds() {
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
+async fn exhaustive_locks_and_fixes() {
+    assert_cases(|case| !case.uses_mysql() && LOCK_FAMILIES.contains(&case.family())).await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_others() {
     assert_cases(|case| {
-        !case.uses_mysql() && case.family() != "kind" && !CLIENT_FAMILIES.contains(&case.family())
+        let covered = [&CLIENT_FAMILIES[..], &LOCK_FAMILIES, &["kind"]].concat();
+        !case.uses_mysql() && !covered.contains(&case.family())
     })
     .await;
 }
