@@ -69,10 +69,10 @@ impl Example {
     }
 }
 
-/// Where cargo has put the example: in a folder beside that of the test itself.
+/// Where Cargo has put the example. The test itself is in the profile's `build/PACKAGE/HASH/out/`.
 fn program(name: &str) -> PathBuf {
     let test = env::current_exe().unwrap();
-    let profile = test.parent().and_then(|deps| deps.parent()).unwrap();
+    let profile = test.ancestors().nth(5).unwrap();
     profile.join("examples").join(name)
 }
 

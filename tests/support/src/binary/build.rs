@@ -14,7 +14,8 @@ use crate::repository::ROOT;
 
 /// The folder of this test's profile, such as `target/debug`.
 pub fn profile_folder() -> PathBuf {
-    env::current_exe().unwrap().ancestors().nth(2).unwrap().to_owned()
+    // The test is in `build/PACKAGE/HASH/out/` there.
+    env::current_exe().unwrap().ancestors().nth(5).unwrap().to_owned()
 }
 
 /// The path of the `locklab` binary.
