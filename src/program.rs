@@ -29,6 +29,8 @@ use locklab_server::{manual_page, run_server, server::ServerError, signals::Sign
 
 /// The shutdown timeout for blocking threads, such as DNS lookups and terminal prompts.
 const RUNTIME_SHUTDOWN_TIMEOUT: Duration = Duration::from_millis(500);
+/// How often a server returns free memory to the operating system.
+const COLLECT_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Every command of the program.
 #[derive(Subcommand)]
@@ -152,10 +154,10 @@ async fn run_command(command: &Command, config: &Config) -> ExitCode {
     precise_timer::start();
     let result = match command {
         Command::Lab(LabCommand::Serve) => match latency::check(config) {
-            Ok(()) => server_exit(run_server(config, None).await),
+            Ok(()) => serve(run_server(config, None)).await,
             Err(message) => Err((message, EXIT_USAGE)),
         },
-        Command::Lab(LabCommand::Member(args)) => server_exit(run_server(config, Some(args)).await),
+        Command::Lab(LabCommand::Member(args)) => serve(run_server(config, Some(args))).await,
         Command::Check(args) => {
             run_scenario(config, REPORT_TIMEOUT, async |config| check::run(config, args).await)
                 .await
@@ -228,8 +230,18 @@ async fn run_scenario(
     }
 }
 
-fn server_exit(result: Result<(), ServerError>) -> Result<u8, (String, u8)> {
-    result.map(|()| 0).map_err(|error| (error.to_string(), error.exit()))
+async fn serve(server: impl Future<Output = Result<(), ServerError>>) -> Result<u8, (String, u8)> {
+    tokio::spawn(return_free_memory());
+    server.await.map(|()| 0).map_err(|error| (error.to_string(), error.exit()))
+}
+
+/// The allocator returns memory only while it is in use, so an idle server would keep that of its
+/// last burst.
+async fn return_free_memory() {
+    loop {
+        tokio::time::sleep(COLLECT_INTERVAL).await;
+        mimalloc::collect(false);
+    }
 }
 
 /// The result of a command that can only fail in one way.

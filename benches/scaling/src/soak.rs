@@ -51,8 +51,7 @@ const IDLE: Duration = Duration::from_secs(20);
 const WAITING: u16 = 10_000;
 /// How much memory they may add to what their connections take, in MB.
 const WAITER_MEMORY_MAX_MB: f64 = 100.0;
-/// The time allowed to free that memory after the clients disconnect. The allocator returns memory
-/// lazily, so what remains varies between runs, and can exceed its limit.
+/// The time allowed to free that memory after the clients disconnect.
 const RECOVERY_TIME: Duration = Duration::from_secs(60);
 /// How much of it the server may still have by then, in MB.
 const RETAINED_MEMORY_MAX_MB: f64 = 10.0;
