@@ -1,8 +1,9 @@
 // What a run sells, and the audit of that. It sells products of its own, which no other run uses; or those that
 // PRODUCT names, which other machines sell too. Then setup.js puts them on sale, and verdict.js judges, once for all.
 
+import { sleep } from 'k6';
 import exec from 'k6/execution';
-import { Counter } from 'k6/metrics';
+import { Counter, Gauge } from 'k6/metrics';
 
 import { listStrategies, readLedgers, readStocks, reset, tryMetrics } from './client.js';
 import { PRODUCT, START_AT, markUsed, wholeNumber } from './config.js';
@@ -13,8 +14,8 @@ markUsed('PRODUCT');
 markUsed('BASE_URL');
 
 // A broken lock passes any run in which no two purchases overlap. Thresholds on these make such a run inconclusive.
-/** Signs that a purchase met another one. */
-const collisions = internal(new Counter('collisions'));
+/** 1 if a purchase met another one. A gauge, so that the audit overrules the responses, which come before it. */
+const collisions = internal(new Gauge('collisions'));
 /** Runs that had to lose an update, because nothing kept their purchases apart, and lost none. */
 const missedRaces = internal(new Counter('missed_races'));
 /** Races in which the queue of `fifo` kept all purchases apart, and left the lock nothing to decide. */
@@ -78,6 +79,11 @@ export function requireCommonProduct() {
   }
 }
 
+/** @returns {boolean} */
+function hasOneProcess() {
+  return !(tryMetrics()('locklab_server_up') > 1);
+}
+
 /**
  * With `--history=0`, the server has no record of a product's strategy and processes.
  * @param {{lock: string, retry?: string}} tags
@@ -85,15 +91,19 @@ export function requireCommonProduct() {
  */
 function testedWithoutHistory({ lock, retry }) {
   const { exclusion, guarantee } = listStrategies().find(({ name }) => name === lock);
-  const hasOneProcess = !(tryMetrics()('locklab_server_up') > 1);
   if (exclusion === 'atomic') return 'yes';
-  if (exclusion === 'none' || (guarantee === 'exact_on_one_server' && !hasOneProcess)) return 'race_missed';
-  return exclusion === 'lease' && retry === 'fifo' && hasOneProcess ? 'took_turns' : 'unknown';
+  if (exclusion === 'none' || (guarantee === 'exact_on_one_server' && !hasOneProcess())) return 'race_missed';
+  return exclusion === 'lease' && retry === 'fifo' && hasOneProcess() ? 'took_turns' : 'unknown';
 }
 
 /** Reads and counts the ledgers, and what their audits say of the lock. */
 function countAudits(names, tags, mustBeExact) {
-  const ledgers = readLedgers(names, tags.lock);
+  let ledgers = readLedgers(names, tags.lock);
+  if (ledgers.every(({ audit }) => audit.tested === 'no_overlap') && !hasOneProcess()) {
+    // The other processes write their history up to 250 ms late.
+    sleep(0.3);
+    ledgers = readLedgers(names, tags.lock);
+  }
   ledgers.forEach((ledger) => countLedger(ledger, tags, mustBeExact));
   const audited = TESTED.find((it) => ledgers.some(({ audit }) => audit.tested === it));
   const tested = audited === 'unknown' && ledgers.every(({ audit }) => audit.events === 0) ? testedWithoutHistory(tags) : audited;
@@ -105,7 +115,7 @@ function countAudits(names, tags, mustBeExact) {
 /** Feeds `raceThresholds`. Each doubt crosses one threshold. */
 function countRace(tested, lock) {
   if (tested === 'took_turns') queuedRaces.add(1, { lock });
-  if (tested !== 'no_overlap' && tested !== 'unknown') collisions.add(1, { lock });
+  if (tested !== 'unknown') collisions.add(tested === 'no_overlap' ? 0 : 1, { lock });
 }
 
 /**
@@ -135,7 +145,7 @@ export function closeProducts(names, tags) {
   if (!PRODUCT) auditProducts(names, tags);
 }
 
-/** A response shows a collision even if the history is off. */
+/** A response shows a collision even if the history is off, but not whether there was still stock. */
 export function countCollision({ outcome, retries, contended }, lock) {
   if ((contended ?? retries > 0) || outcome === 'conflict' || outcome === 'fenced') collisions.add(1, { lock });
 }
@@ -147,7 +157,7 @@ export function missedRaceThresholds(locks) {
 
 /** What a race needs in addition. */
 export function raceThresholds(lock) {
-  return { [series('collisions', { lock })]: ['count>0'], [series('queued_races', { lock })]: ['count==0'] };
+  return { [series('collisions', { lock })]: ['value>0'], [series('queued_races', { lock })]: ['count==0'] };
 }
 
 /** With PRODUCT, omits the thresholds that need an audit, which is for verdict.js to make. */

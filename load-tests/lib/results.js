@@ -94,11 +94,11 @@ function shedNotes(metrics) {
 
 /**
  * @param {object} facts What `factsOf` returned.
- * @returns {string} The audit's `tested`, unless the responses show a collision that its records lack.
+ * @returns {string} The audit's `tested`, unless it lacks records, and the responses show a collision.
  */
 function testedOf({ ledger: { tested }, contention, retries, outcomes }) {
   const hasCollided = (contention ?? retries + outcomes.conflict) > 0;
-  return hasCollided && (tested === 'unknown' || tested === 'no_overlap') ? 'yes' : tested;
+  return hasCollided && tested === 'unknown' ? 'yes' : tested;
 }
 
 /**

@@ -27,7 +27,7 @@ const DOUBTS = {
     ', so its purchases never overlapped. Raise DELAY, or the load on each product',
   queued_races: () => 'with `fifo`, the purchases of one process take turns, so the lock was not tested. ' +
     'Use another RETRY, or start the server with --servers 2',
-  collisions: () => 'no purchase met another, so the lock was not tested. Raise DELAY or VUS',
+  collisions: () => 'no purchase met another while there was stock, so the lock was not tested. Raise DELAY or VUS',
 };
 
 /** What a crossed threshold means, by metric, most important first. */

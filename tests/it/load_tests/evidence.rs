@@ -59,6 +59,24 @@ async fn a_race_needs_a_collision_but_a_load_does_not() {
     run.assert_exit_code(0).assert_output("no purchase was blocked");
 }
 
+/// Purchases that meet after the last sale write nothing, even under a broken lock. Only the audit
+/// knows when they met.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn contended_responses_count_only_if_the_audit_lacks_records() {
+    let _cpu = reserve(Share::Core).await;
+    for (tested, verdict) in [
+        ("no_overlap", "INCONCLUSIVE: no purchase met another while there was stock"),
+        ("unknown", "PASS: 1 of 1 sold, none oversold\n"),
+    ] {
+        let mut response = answer();
+        response["tested"] = json!(tested);
+        let stub = Stub::start(&response).await;
+        k6(&stub.url, "oversell-test.js", &["VUS=2"]).await.assert_verdict(verdict);
+    }
+}
+
 /// One client buys at a time, so nothing collides. Without a history, the scripts still know what
 /// follows from the strategy.
 #[tokio::test]
