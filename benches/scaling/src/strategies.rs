@@ -2,9 +2,6 @@
 //!
 //! Usage: `scaling strategies [PAGE]`. Prints tables, and writes them into that page. It measures
 //! STRATEGIES (default: all) for about MINUTES (default 8), and ranks them in ROUNDS (default 40).
-//! `choosing.md` beside that page gets an excerpt.
-
-use std::path::Path;
 
 use locklab_locks::error::Cause;
 use locklab_shop::{
@@ -100,29 +97,7 @@ pub async fn run(page: Option<&str>) -> Result<(), Cause> {
         ("uncontended", uncontended(&all, many) + &caption),
         ("hot key", hot_key(&all, hot) + &caption),
     ];
-    tables::publish(&blocks, page)?;
-    let guide =
-        page.map(|page| Path::new(page).with_file_name("choosing.md")).filter(|it| it.exists());
-    let excerpt = redis_or_row_lock(&all, many, hot) + &caption;
-    tables::publish(&[("redis lock or row lock", excerpt)], guide.as_deref().and_then(Path::to_str))
-}
-
-/// The rows of both tables that compare a Redis lock with a row lock on the same database.
-fn redis_or_row_lock(all: &[Results], uncontended: &[Estimate], hot: &[Estimate]) -> String {
-    let rows = ["safe-postgres", "postgres-row", "safe-mysql", "mysql-row"].into_iter().filter_map(
-        |name| {
-            let index = all.iter().position(|it| it.strategy.name == name)?;
-            let local =
-                vec![format!("`{name}`"), uncontended[index].describe(), hot[index].describe()];
-            Some([local, remote_cells(&all[index])].concat())
-        },
-    );
-    let [near, far] = LATENCIES.map(|it| format!("hot key at +{} ms", it.as_millis()));
-    table(&["strategy", "no contention", "hot key", &near, &far], rows)
-}
-
-fn remote_cells(results: &Results) -> Vec<String> {
-    results.remote.iter().map(|it| figure(median(&it.throughput))).collect()
+    tables::publish(&blocks, page)
 }
 
 fn uncontended(all: &[Results], throughputs: &[Estimate]) -> String {
@@ -138,7 +113,8 @@ fn hot_key(all: &[Results], throughputs: &[Estimate]) -> String {
     let [near, far] = LATENCIES.map(|it| format!("purchases/s at +{} ms", it.as_millis()));
     ranked_table(all, throughputs, &["p50, ms", "p99, ms", &near, &far], |it| {
         let [p50, p99] = [0.5, 0.99].map(|part| figure(it.hot.latency(part)));
-        [vec![p50, p99], remote_cells(it)].concat()
+        let remote = it.remote.iter().map(|it| figure(median(&it.throughput)));
+        [p50, p99].into_iter().chain(remote).collect()
     })
 }
 
