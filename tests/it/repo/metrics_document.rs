@@ -51,10 +51,7 @@ The share of failed attempts is not contention: each retry raises it, and a wait
 
 | label | value | meaning |
 |---|---|---|
-| shed `reason` | `draining` | The server was shutting down. |
-| | `overload` | Locklab was at a [resource limit](running.md#resource-limits), such as `--max-in-flight`. |
-| | `forsaken` | The server was overloaded, and cancelled a purchase whose client had disconnected. |
-| | `queue_full` | The queue of `lock=queue` was full (`--queue-max`). |
+| shed `reason` | `draining` | The server was shutting down. The others are under [RequestsShed](alerts.md#requestsshed). |
 | acquire `outcome` | `contended` | The lock was held. Waiting in the [queue of `retry=fifo`](http.md#lease-handover) does not count as an attempt. |
 | | `late` | The lock was granted, but expired before the reply arrived. |
 | | `no_capacity` | The request ended in one of Locklab's own queues or pools, before it reached the lock. |
