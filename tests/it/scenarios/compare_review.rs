@@ -55,6 +55,16 @@ async fn only_with_p99_does_one_overloaded_strategy_fail_the_run() {
     assert_eq!([met(&report, "atomic", "copes"), met(&report, "safe", "copes")], [["yes"], ["no"]]);
 }
 
+/// The utilisation of `queue` depends only on the work, so it is 90% on any machine.
+#[tokio::test]
+async fn a_p99_that_is_only_a_lower_bound_does_not_pass() {
+    let (code, report) =
+        run("--lock=queue --rate=20 --duration=100ms --work=45ms --wait=60s --p99=60s").await;
+    assert_eq!((code, met(&report, "queue", "copes")), (2, vec!["unknown"]), "{report:#}");
+    let seen = report["parts"][0]["checks"][1]["seen"].as_str().unwrap();
+    assert!(seen.ends_with("Lower --rate, or pass --duration=171s."), "{seen}");
+}
+
 #[tokio::test]
 async fn an_unsafe_baseline_that_loses_updates_does_not_cope() {
     let load = "--lock=none --rate=40 --duration=100ms --work=500ms";

@@ -7,7 +7,7 @@ use locklab_locks::duration;
 use locklab_report::{Claim, Part};
 
 /// Adds the check of one series. A limit of the setup only adds latency, so it casts no doubt on a
-/// pass, but it leaves a failure open.
+/// pass, but it leaves a failure open. A p99 that is only a lower bound leaves a pass open.
 pub fn judge(part: &mut Part, sweep: &Sweep, series: &Series, p99: Duration) {
     let words = |load| sweep.axis.of_load().words(load);
     let loads = if sweep.axis.is_setting() { &sweep.loads[..1] } else { &sweep.loads };
@@ -31,12 +31,16 @@ pub fn judge(part: &mut Part, sweep: &Sweep, series: &Series, p99: Duration) {
     };
     let seen = Vec::from_iter(series.points.iter().map(seen)).join(" ");
     let mut short = series.points.iter().filter(|it| !it.copes());
+    let unsettled = series.points.iter().filter(|it| it.is_p99_a_lower_bound());
     if short.clone().any(|it| it.own_limit().is_none()) {
         part.check(claim, seen, false);
     } else if short.next().is_some() {
         part.unknown(claim, seen);
     } else if series.points.len() < loads.len() {
         part.unknown(claim, seen + " The other values were not measured.");
+    } else if let Some(seconds) = unsettled.map(Point::settling_time_s).reduce(f64::max) {
+        let fix = format!("Lower --rate, or pass --duration={}s", seconds.ceil());
+        part.unknown(claim, format!("{seen} The queue was too busy to settle in a run. {fix}."));
     } else {
         part.check(claim, seen, true);
     }
@@ -47,7 +51,7 @@ mod tests {
     use locklab_report::{CheckResult::*, LockOutcome};
 
     use super::*;
-    use crate::compare::{axis::Axis, ranking::tests as example};
+    use crate::compare::{axis::Axis, load::Load, ranking::tests as example};
     use locklab_shop::bottleneck::Cause;
 
     #[test]
@@ -58,6 +62,11 @@ mod tests {
         };
         let limited = |point| Point { bottleneck: Some(example::found(Cause::Cpu)), ..point };
         let lossy = |point| Point { failure: Some(LockOutcome::LostUpdates), ..point };
+        let busy = |seconds, point: Point| Point {
+            utilisation: 0.9,
+            load: Load { duration: Duration::from_secs(seconds), ..point.load },
+            ..point
+        };
         let loads = vec![at(100.0, 1.0).load, at(200.0, 1.0).load];
         let sweep = Sweep { axis: Axis::Rate, loads, holds: None };
         for (points, expected) in [
@@ -69,6 +78,11 @@ mod tests {
             (vec![at(100.0, 301.0), limited(at(200.0, 301.0))], Failed),
             (vec![at(100.0, 9.0), lossy(limited(at(200.0, 9.0)))], Failed),
             (vec![at(100.0, 9.0)], Inconclusive),
+            // Holds of 4.5 ms settle in 17.1 s.
+            (vec![at(100.0, 9.0), busy(17, at(200.0, 9.0))], Inconclusive),
+            (vec![at(100.0, 9.0), busy(18, at(200.0, 9.0))], Passed),
+            (vec![at(100.0, 9.0), busy(17, at(200.0, 301.0))], Failed),
+            (vec![at(100.0, 9.0), Point { utilisation: 1.0, ..at(200.0, 9.0) }], Failed),
         ] {
             let mut part = Part::new("safe", "");
             judge(&mut part, &sweep, &example::series("safe", points), Duration::from_millis(300));

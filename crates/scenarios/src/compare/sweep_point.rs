@@ -14,8 +14,10 @@ use locklab_shop::{
 
 /// The largest share of clients that a strategy may turn away, and still cope.
 const TURNED_AWAY_MAX: f64 = 0.01;
-/// From this utilisation on, a queue needs longer than a run to reach its steady state.
+/// From this utilisation on, a queue can need longer than a run to reach its steady state.
 const UNSETTLED_UTILISATION: f64 = 0.85;
+/// In this many relaxation times, the p99 of a queue that starts empty nears its steady value.
+const RELAXATION_TIMES: f64 = 10.0;
 
 #[derive(Debug, Clone)]
 pub struct Point {
@@ -133,7 +135,7 @@ impl Point {
 
     /// Whether no run of any length could keep up. A short one may not show that.
     pub fn is_overloaded(&self) -> bool {
-        self.utilisation > 1.0
+        self.utilisation >= 1.0
     }
 
     pub fn copes(&self) -> bool {
@@ -168,13 +170,23 @@ impl Point {
 
     pub fn is_p99_a_lower_bound(&self) -> bool {
         self.utilisation >= UNSETTLED_UTILISATION
+            && (self.has_backlog || self.load.duration.as_secs_f64() < self.settling_time_s())
     }
 
-    /// Whether the audit failed, or the work alone needs the lock for more time than there is.
+    /// How long a run must last to show the steady p99. Infinite at the physical limit.
+    pub fn settling_time_s(&self) -> f64 {
+        let Load { rate, products, tail, .. } = self.load;
+        let mean_hold_s = self.utilisation * f64::from(products) / rate.unwrap_or(f64::NAN);
+        let hold_s = mean_hold_s.max(tail.map_or(0.0, |it| it.weighted_mean.as_secs_f64()));
+        // The relaxation time of an M/M/1 queue.
+        RELAXATION_TIMES * hold_s / (1.0 - self.utilisation.min(1.0).sqrt()).powi(2)
+    }
+
+    /// Whether the audit failed, or the work alone needs the lock all the time.
     fn fails_on_any_setup(&self) -> bool {
         let Load { rate, work, products, .. } = self.load;
         let work_share = rate.unwrap_or_default() * work.as_secs_f64() / f64::from(products);
-        self.failure.is_some() || self.is_overloaded() && work_share > 1.0
+        self.failure.is_some() || self.is_overloaded() && work_share >= 1.0
     }
 
     /// The limit of the setup that these runs met, and what helps. Their figures then say nothing
