@@ -60,6 +60,7 @@ use locklab_shop::{
     },
     outcome::Outcome,
     product::Product,
+    reason::Reason,
     run_id::{RUN_ID_PATTERN, RUN_ID_VALID},
     stock::idempotency::{IdempotencyKey, KEY_MAX, KEY_VALID},
     strategy::StrategyId,
@@ -133,12 +134,15 @@ pub async fn purchase(
     let in_flight = spawn_purchase(&app, request).await?;
     in_flight.purchase.await.map_err(|error| {
         if error.is_cancelled() {
-            return Problem::draining("the server shut down during the purchase");
+            return Problem::draining("the server shut down during the purchase")
+                .because(Reason::Rejected);
         }
         let lock = in_flight.strategy.name();
         tracing::error!(%error, lock, product = %in_flight.product, "purchase task panicked");
-        app.shop.metrics().of(in_flight.strategy).purchases[Outcome::Error].increment(1);
-        Problem::internal("the purchase failed; see the server log")
+        let metrics = app.shop.metrics().of(in_flight.strategy);
+        metrics.purchases[Outcome::Error].increment(1);
+        metrics.failures[Reason::Internal].increment(1);
+        Problem::internal("the purchase failed; see the server log").because(Reason::Internal)
     })
 }
 
@@ -186,7 +190,10 @@ async fn spawn_purchase(
     let mut fields = Fields::read(&parts, body, PurchaseParameters::ALL).await?;
     let mut request = PurchaseRequest::read(app, &parts.headers, &mut fields)?;
     request.order.arrived = Some(arrived);
-    let permit = admit(app, parts.extensions.get())?;
+    let permit = admit(app, parts.extensions.get()).map_err(|problem| {
+        app.shop.note_rejection(&request.order);
+        problem.because(Reason::Rejected)
+    })?;
 
     let order = &request.order;
     let strategy = order.strategy;

@@ -15,8 +15,9 @@ use locklab_shop::{
     metrics::definitions as def,
     mistake::Mistake,
     outcome::Outcome,
+    reason::Reason,
     strategy::{StrategyId, StrategyMap},
-    time::{Blocker, Obstacle, Part},
+    time::{Blocker, Part},
 };
 
 /// Puts the value of a series where it belongs.
@@ -63,8 +64,8 @@ const STRATEGY_METRICS: &[(&Definition, Read<Counts>)] = &[
     (&def::PURCHASE_BLOCKED, |it, labels, value| {
         add_to(&mut it.blocked, labels.get("blocker"), value);
     }),
-    (&def::PURCHASES_GIVEN_UP, |it, labels, value| {
-        add_to(&mut it.gave_up, labels.get("obstacle"), value);
+    (&def::PURCHASE_FAILURES, |it, labels, value| {
+        add_to(&mut it.gave_up, labels.get("reason"), value);
     }),
     (&def::LOCK_ATTEMPTS, |it, _, value| it.attempts += value),
     (&def::LOCK_PURCHASES, |it, labels, value| match labels.get("contended") {
@@ -188,7 +189,7 @@ pub struct Counts {
     /// The durations of the purchases, in seconds.
     pub time: EnumMap<Part, f64>,
     pub blocked: EnumMap<Blocker, f64>,
-    pub gave_up: EnumMap<Obstacle, f64>,
+    pub gave_up: EnumMap<Reason, f64>,
     /// Leases that ended before their holders had finished.
     pub violations: f64,
     pub oversold: f64,
@@ -254,18 +255,20 @@ impl Counts {
 
     /// The sums from which a bottleneck is named. `load` is that of the same period.
     pub fn totals(&self, load: &Load) -> Totals {
-        Totals {
+        let mut totals = Totals {
             purchases: self.all(),
             contended: self.contended,
             retries: self.retries,
             time: self.time,
             blocked: self.blocked,
-            gave_up: self.gave_up,
             holds: self.hold.count(),
             hold_time: self.hold.sum(),
             lag_samples: load.lag.count(),
             lag_time: load.lag.sum(),
-        }
+            ..Totals::default()
+        };
+        self.gave_up.iter().for_each(|(reason, count)| totals.gave_up[reason] = *count);
+        totals
     }
 
     fn is_empty(&self) -> bool {

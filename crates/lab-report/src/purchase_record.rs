@@ -6,6 +6,7 @@ use locklab_shop::{
     measure::clock::millis,
     order::{Order, receipt::Receipt},
     outcome::Outcome,
+    reason::Reason,
     strategy::StrategyId,
 };
 
@@ -34,6 +35,8 @@ pub struct RunEntry {
     pub lock: StrategyId,
     /// How the purchase ended.
     pub outcome: Outcome,
+    /// Why it failed; null if it bought, or found too little stock.
+    pub reason: Option<Reason>,
     /// The id of the order in the history.
     pub order_id: String,
     /// The number of retries.
@@ -80,6 +83,7 @@ impl RunEntry {
             pid: std::process::id(),
             lock: order.strategy,
             outcome: receipt.outcome,
+            reason: receipt.reason,
             order_id: order.id.as_str().to_owned(),
             retries: receipt.retries,
             wait_ms: millis(receipt.wait),

@@ -40,6 +40,11 @@ pub enum BackendError {
 #[error("{0}")]
 struct NoCapacity(Cause);
 
+/// The cause of a [`BackendError::Undone`] whose transaction was the victim of a deadlock.
+#[derive(Debug, thiserror::Error)]
+#[error("{0}")]
+struct Deadlock(Cause);
+
 impl BackendError {
     /// The error of a command that was never sent, because a pool or a queue of this process was
     /// full. Internal to Locklab.
@@ -78,6 +83,18 @@ impl BackendError {
             Self::Unknown { backend, cause } => Self::Unavailable { backend, cause },
             error => error,
         }
+    }
+
+    /// The error of a transaction that the database rolled back to end a deadlock.
+    #[must_use]
+    pub fn deadlock(backend: &'static str, cause: impl Into<Cause>) -> Self {
+        Self::Undone { backend, cause: Box::new(Deadlock(cause.into())) }
+    }
+
+    /// Whether the database rolled the transaction back to end a deadlock.
+    #[must_use]
+    pub fn is_deadlock(&self) -> bool {
+        matches!(self, Self::Undone { cause, .. } if cause.is::<Deadlock>())
     }
 
     /// Whether an injected fault ended the caller.

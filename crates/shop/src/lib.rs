@@ -32,6 +32,7 @@ pub use locklab_parsers::number;
 pub mod order;
 pub mod outcome;
 pub mod product;
+pub mod reason;
 pub mod registry;
 pub mod run_id;
 pub mod shop;

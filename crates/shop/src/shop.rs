@@ -9,6 +9,7 @@ mod attempt_limit;
 mod buyer_locks;
 pub mod contention;
 mod critical_section;
+mod ending;
 pub mod factory;
 mod fifo;
 mod idempotency;
@@ -58,6 +59,7 @@ use crate::{
     },
     outcome::Outcome,
     product::{Item, Product},
+    reason::Reason,
     shop::{
         factory::StrategyImpl, lock_holders::SnapshotCache, metrics::ShopMetrics,
         recent_products::RecentProducts, recent_runs::RecentRuns,
@@ -318,6 +320,12 @@ impl Shop {
         receipt
     }
 
+    /// Counts an order that the server has turned away before its purchase began.
+    pub fn note_rejection(&self, order: &Order) {
+        let receipt = Receipt { reason: Some(Reason::Rejected), ..Receipt::default() };
+        self.record_request(order, &receipt);
+    }
+
     /// Wakes the callers of [`Self::until_missed`].
     fn notify_if_default_is_missing(&self, receipt: &Receipt) {
         if let Some(Failure::Absent(product)) = &receipt.failure
@@ -329,7 +337,11 @@ impl Shop {
 
     /// Records the metrics that also count replayed and rejected requests.
     fn record_request(&self, order: &Order, receipt: &Receipt) {
-        self.metrics.of(order.strategy).retries.increment(receipt.retries.into());
+        let metrics = self.metrics.of(order.strategy);
+        metrics.retries.increment(receipt.retries.into());
+        if let Some(reason) = receipt.reason {
+            metrics.failures[reason].increment(1);
+        }
         if receipt.repeated {
             self.metrics.repeated.increment(1);
         }

@@ -100,23 +100,3 @@ pub enum Blocker {
     /// Locklab's limit on concurrent attempts, which holds them back while a backend is slow.
     AttemptLimit,
 }
-
-/// What a purchase gave up on.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-#[derive(Enum, EnumString, IntoStaticStr)]
-#[strum(serialize_all = "snake_case")]
-pub enum Obstacle {
-    /// Another purchase had the lock or the row.
-    Lock,
-    /// A crashed purchase of this process had the lock.
-    DeadHolder,
-    /// Another purchase wrote first.
-    Conflict,
-    /// No connection was free.
-    Pool,
-    /// Another limit, such as one of Locklab's queues.
-    Limit,
-    /// A backend failed.
-    Backend,
-}

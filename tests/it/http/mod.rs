@@ -6,6 +6,7 @@ mod bad_input;
 mod bottlenecks;
 mod causes;
 mod client_disconnect;
+mod failure_reasons;
 mod heavy_load;
 mod latency;
 mod lock_holders;

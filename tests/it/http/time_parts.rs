@@ -133,7 +133,7 @@ async fn a_wait_for_a_connection_is_pool() {
     server.wait_for_paused(1).await;
     let reply = server.post("/purchase?product=second&lock=postgres-row&wait=1s").await;
     assert_eq!(largest(&parts_of(&reply.assert_outcome("busy"))), "pool");
-    let given_up = "locklab_purchases_given_up_total{lock=\"postgres-row\",obstacle=\"pool\"}";
+    let given_up = "locklab_purchase_failures_total{lock=\"postgres-row\",reason=\"pool\"}";
     assert_eq!(server.metric(given_up).await, 1.0);
 
     let path = "/purchase?product=second&lock=postgres-row&wait=60s";

@@ -40,6 +40,7 @@ and [alerts](alerts.md) need a 1 s scrape interval.
 |---|---|---|
 | [Contention](http.md#contention) | the share of `locklab_lock_purchases_total` whose label `contended` is `true` | locks, row locks, `queue` |
 | [Where the time went](bottlenecks.md) | `locklab_purchase_time_seconds_total` | all |
+| [Failures, by reason](http.md#failure-reasons) | `locklab_purchase_failures_total` | all |
 | Lock wait, and waiters | `locklab_lock_wait_seconds`, `locklab_lock_waiters` | locks, row locks, `queue` |
 | Hold time | `locklab_lock_hold_seconds` | locks, row locks, `queue` |
 | [Locklab's own delay](overload.md#locklabs-own-delay) in a hold | `locklab_lock_hold_lag_seconds` | locks, row locks |

@@ -224,6 +224,7 @@ async fn carts_deadlock_as_given_and_never_sorted() {
         let victim = replies.into_iter().find(|reply| reply.outcome() != "sold").unwrap();
         let victim = victim.with_status(200).assert_outcome("conflict");
         assert!(error(&victim).contains(code), "{lock}: {}", victim.text);
+        assert_eq!(victim.json["reason"], "deadlock", "{lock}");
         let retrying = format!("lock={lock}&order=given&retry=jitter&max_retries=1000");
         let replies = carts(&server, 2, &retrying).await;
         assert_eq!(count(&replies, "sold"), 2, "{lock}: {replies:?}");

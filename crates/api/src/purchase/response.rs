@@ -17,6 +17,7 @@ use locklab_shop::{
         receipt::{Failure, Receipt},
     },
     outcome::Outcome,
+    reason::Reason,
     stock::ledger::ItemResult,
     time::TimeSpent,
 };
@@ -48,6 +49,10 @@ pub struct PurchaseReply {
     error: Option<String>,
     /// The outcome of the purchase.
     outcome: Outcome,
+    /// Why the purchase failed. It is absent for `sold` and `sold_out`, and for a replay.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    reason: Option<Reason>,
     /// The name of the strategy.
     lock: &'static str,
     /// The mistake that the request specified, if any. A replay for a repeated `Idempotency-Key`
@@ -152,6 +157,7 @@ impl PurchaseReply {
             duration_ms: millis(receipt.duration),
             error: error(order, &receipt),
             outcome: receipt.outcome,
+            reason: receipt.reason,
             lock: order.strategy.name(),
             mistake: order.mistake.filter(|_| !receipt.repeated),
             order_id: receipt.order_id,

@@ -19,6 +19,7 @@ use locklab_shop::{
     order::receipt::{Failure, Receipt},
     outcome::Outcome,
     product::Product,
+    reason::Reason,
     strategy::StrategyId,
 };
 
@@ -89,6 +90,10 @@ pub struct Problem {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     outcome: Option<Outcome>,
+    /// Why the purchase failed, if its request was valid.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    reason: Option<Reason>,
     /// How many times the purchase retried before it failed, if it did.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -195,6 +200,10 @@ impl Problem {
         self
     }
 
+    pub fn because(self, reason: Reason) -> Self {
+        Self { reason: Some(reason), ..self }
+    }
+
     /// Marks the error as permanent, so the response has no `Retry-After`.
     pub fn permanent(self) -> Self {
         Self { is_permanent: true, ..self }
@@ -234,6 +243,7 @@ impl Problem {
             (_, None) => Self::internal("the purchase failed for an unknown reason"),
         };
         problem.outcome = Some(outcome);
+        problem.reason = receipt.reason;
         problem.retries = (receipt.retries > 0).then_some(receipt.retries);
         problem
     }

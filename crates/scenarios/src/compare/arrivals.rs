@@ -25,6 +25,7 @@ use locklab_shop::{
     order::{Order, receipt::Receipt},
     outcome::Outcome,
     product::Product,
+    reason::Reason,
     shop::Shop,
     time::Part,
 };
@@ -164,7 +165,11 @@ impl Client {
         let is_sent = !order.patience.wait.is_zero();
         let receipt = match is_sent {
             true => shop.purchase(&order).await,
-            false => Receipt { outcome: Outcome::Busy, ..Receipt::blank(1) },
+            false => Receipt {
+                outcome: Outcome::Busy,
+                reason: Some(Reason::Rejected),
+                ..Receipt::blank(1)
+            },
         };
         let entry = RunEntry::new(0, &order, &receipt, due_ns, clock::now_ns());
         Ended { entry, receipt, is_sent, lag, task_lag, is_held_back }

@@ -6,7 +6,10 @@ use super::{
     run::{Run, ratio},
     totals::Totals,
 };
-use crate::time::{Blocker, Obstacle, Part};
+use crate::{
+    reason::Reason,
+    time::{Blocker, Part},
+};
 
 /// Above this share of the purchases, those that gave up decide the cause.
 const GAVE_UP_SHARE: f64 = 0.1;
@@ -91,12 +94,13 @@ impl Run<'_> {
         }
         let Totals { time, .. } = self.totals;
         let wait = match self.obstacle() {
-            Some(Obstacle::Backend) => return Some(Cause::BackendErrors),
-            Some(Obstacle::Conflict) if self.checks_versions() => return Some(Cause::Conflicts),
-            Some(Obstacle::Pool) => Some(Part::Pool),
-            Some(Obstacle::Limit) | None => self.largest_wait(),
-            Some(_) if time[Part::Retry] > time[Part::Lock] => Some(Part::Retry),
-            Some(_) => Some(Part::Lock),
+            Some(Reason::BackendError) => return Some(Cause::BackendErrors),
+            Some(Reason::Conflict) if self.checks_versions() => return Some(Cause::Conflicts),
+            Some(Reason::Pool) => Some(Part::Pool),
+            Some(Reason::LockBusy | Reason::DeadHolder | Reason::Deadlock) => {
+                Some(if time[Part::Retry] > time[Part::Lock] { Part::Retry } else { Part::Lock })
+            }
+            _ => self.largest_wait(),
         };
         let is_for_lock = matches!(wait, Some(Part::Lock | Part::Retry));
         Some(match wait {
@@ -117,13 +121,13 @@ impl Run<'_> {
     }
 
     /// What most purchases gave up on, if many did. Without retries, they spend no time waiting.
-    pub(super) fn obstacle(self) -> Option<Obstacle> {
+    pub(super) fn obstacle(self) -> Option<Reason> {
         let Totals { gave_up, purchases, .. } = self.totals;
         let is_unexplained =
             self.load.met_target == Some(false) && !self.largest_wait().is_some_and(is_queue);
         let share_min = if is_unexplained { GAVE_UP_SHARE_OFF_TARGET } else { GAVE_UP_SHARE };
-        let is_common = gave_up.values().sum::<f64>() > share_min * purchases;
-        let most = gave_up.iter().max_by(|one, other| one.1.total_cmp(other.1));
+        let is_common = gave_up.total() > share_min * purchases;
+        let most = gave_up.ranked().into_iter().next();
         most.filter(|_| is_common).map(|(obstacle, _)| obstacle)
     }
 
@@ -151,7 +155,7 @@ impl Run<'_> {
     fn has_dead_holder(self) -> bool {
         let Totals { time, blocked, gave_up, .. } = self.totals;
         let share = match self.obstacle() {
-            Some(_) => ratio(gave_up[Obstacle::DeadHolder], self.totals.gave_up_on_lock()),
+            Some(_) => ratio(gave_up[Reason::DeadHolder], self.totals.gave_up_on_lock()),
             None => ratio(blocked[Blocker::DeadHolder], time[Part::Lock] + time[Part::Retry]),
         };
         share * self.load.processes.unwrap_or(1.0) >= 0.5

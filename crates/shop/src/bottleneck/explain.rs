@@ -6,11 +6,12 @@ use super::{
     totals::Totals,
 };
 use crate::{
+    reason::Reason,
     strategy::{
         Exclusion, Expected,
         server::{Backend, Store},
     },
-    time::{Blocker, Obstacle, Part},
+    time::{Blocker, Part},
 };
 
 /// What helps if Locklab has more work than CPU.
@@ -84,12 +85,12 @@ impl Run<'_> {
             ),
             Cause::Conflicts => format!(
                 "{} of the attempts ended in a conflict, and {} of the purchases gave up.",
-                percent(ratio(self.totals.retries + gave_up[Obstacle::Conflict], self.attempts())),
-                of_purchases(gave_up[Obstacle::Conflict])
+                percent(ratio(self.totals.retries + gave_up[Reason::Conflict], self.attempts())),
+                of_purchases(gave_up[Reason::Conflict])
             ),
-            Cause::Pool if gave_up[Obstacle::Pool] > 0.0 && has_given_up => format!(
+            Cause::Pool if gave_up[Reason::Pool] > 0.0 && has_given_up => format!(
                 "{} of the purchases got no connection, although few connections waited for a lock.",
-                of_purchases(gave_up[Obstacle::Pool])
+                of_purchases(gave_up[Reason::Pool])
             ),
             Cause::Pool => format!(
                 "Purchases queued {} on average for a connection, although few connections waited \
@@ -111,7 +112,7 @@ impl Run<'_> {
             }
             Cause::BackendErrors => format!(
                 "A backend failed {} of the purchases.",
-                of_purchases(gave_up[Obstacle::Backend])
+                of_purchases(gave_up[Reason::BackendError])
             ),
             Cause::DeadHolder => {
                 format!("A holder crashed, and left its lock behind. {contention}")

@@ -4,9 +4,10 @@ use enum_map::EnumMap;
 
 use super::totals::Totals;
 use crate::{
+    reason::Reason,
     registry::Definition,
     strategy::Exclusion,
-    time::{Blocker, Obstacle, Part},
+    time::{Blocker, Part},
 };
 
 /// What only the load generator knows.
@@ -61,7 +62,7 @@ impl Run<'_> {
         let Totals { holds, gave_up, .. } = self.totals;
         match *holds > 0.0 {
             true => *holds,
-            false => self.attempts() - gave_up[Obstacle::Pool] - gave_up[Obstacle::Limit],
+            false => self.attempts() - gave_up[Reason::Pool] - gave_up[Reason::Rejected],
         }
     }
 

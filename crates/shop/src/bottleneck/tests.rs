@@ -2,8 +2,9 @@ use strum::VariantArray;
 
 use super::{Cause::*, *};
 use crate::{
+    reason::Reason,
     registry::Definition,
-    time::{Blocker, Obstacle, Part},
+    time::{Blocker, Part},
 };
 
 /// A thousand purchases of a strategy, and their load.
@@ -40,7 +41,7 @@ impl Case {
         self.with(|totals, _| (totals.lag_samples, totals.lag_time) = (1e3, millis))
     }
 
-    fn gave_up(self, obstacle: Obstacle, count: f64) -> Self {
+    fn gave_up(self, obstacle: Reason, count: f64) -> Self {
         self.with(|totals, _| totals.gave_up[obstacle] = count)
     }
 
@@ -66,7 +67,9 @@ impl Case {
 fn a_healthy_run_has_no_cause() {
     Case(StrategyId::Safe, Totals::default(), Load::default()).missed_target().is(None);
     case("safe", &[(Part::Work, 1.0)]).lag(0.4).is(None);
-    case("safe", &[(Part::Work, 20.0), (Part::Lock, 3.0)]).gave_up(Obstacle::Lock, 100.0).is(None);
+    case("safe", &[(Part::Work, 20.0), (Part::Lock, 3.0)])
+        .gave_up(Reason::LockBusy, 100.0)
+        .is(None);
     case("safe", &[(Part::Lock, 90.0)]).with(|_, load| load.met_target = Some(true)).is(None);
     // Neither work nor a pause is a wait, even if it misses the target.
     case("safe", &[(Part::Work, 900.0), (Part::Fault, 900.0)]).missed_target().is(None);
@@ -75,13 +78,13 @@ fn a_healthy_run_has_no_cause() {
 #[test]
 fn purchases_that_gave_up_name_their_obstacle() {
     let idle = |lock| case(lock, &[(Part::Work, 20.0)]);
-    idle("safe").gave_up(Obstacle::Lock, 101.0).is(Lock);
-    idle("safe").gave_up(Obstacle::Lock, 20.0).missed_target().is(Lock);
-    idle("safe").gave_up(Obstacle::Backend, 20.0).missed_target().is(BackendErrors);
-    idle("safe").gave_up(Obstacle::DeadHolder, 900.0).is(DeadHolder);
-    idle("safe").gave_up(Obstacle::Backend, 500.0).is(BackendErrors);
-    idle("optimistic").gave_up(Obstacle::Conflict, 200.0).is(Conflicts);
-    idle("postgres-row").gave_up(Obstacle::Pool, 200.0).is(Pool);
+    idle("safe").gave_up(Reason::LockBusy, 101.0).is(Lock);
+    idle("safe").gave_up(Reason::LockBusy, 20.0).missed_target().is(Lock);
+    idle("safe").gave_up(Reason::BackendError, 20.0).missed_target().is(BackendErrors);
+    idle("safe").gave_up(Reason::DeadHolder, 900.0).is(DeadHolder);
+    idle("safe").gave_up(Reason::BackendError, 500.0).is(BackendErrors);
+    idle("optimistic").gave_up(Reason::Conflict, 200.0).is(Conflicts);
+    idle("postgres-row").gave_up(Reason::Pool, 200.0).is(Pool);
 }
 
 #[test]
@@ -94,7 +97,7 @@ fn sleep_is_the_delay_only_if_the_lock_had_room() {
     polls(4e3).is(Lock);
     polls(4e3).at_rate(80.0).is(RetryDelay);
     polls(1e3).at_rate(100.0).is(Lock);
-    polls(1e3).gave_up(Obstacle::Lock, 340.0).is(Lock);
+    polls(1e3).gave_up(Reason::LockBusy, 340.0).is(Lock);
     case("safe", &[(Part::Retry, 9.0), (Part::Work, 10.0)]).retried(600.0, 1e3).is(Lock);
 }
 
@@ -114,7 +117,7 @@ fn a_full_pool_is_the_cause_only_if_its_connections_are_not_blocked() {
     case("mysql-atomic", &[(Part::Backend, 200.0)]).blocked(Blocker::Row, 180.0).is(HotRow);
     // Purchases that got no connection do not make the statements look short beside the lag.
     let starved = case("postgres-atomic", &[(Part::Lock, 2e3), (Part::Backend, 6.0)]);
-    starved.gave_up(Obstacle::Pool, 750.0).lag(4.0).is(Pool);
+    starved.gave_up(Reason::Pool, 750.0).lag(4.0).is(Pool);
     let rows =
         |lock| case("postgres-row", &[(Part::Pool, 600.0), (Part::Lock, lock), (Part::Work, 20.0)]);
     rows(180.0).blocked(Blocker::Row, 180.0).is(Lock);
@@ -164,7 +167,7 @@ fn the_generator_is_the_cause_only_if_unqueued_purchases_keep_it_busy() {
 
 #[test]
 fn advice_is_spelled_for_its_interface() {
-    let case = case("safe", &[(Part::Work, 20.0)]).gave_up(Obstacle::Lock, 300.0);
+    let case = case("safe", &[(Part::Work, 20.0)]).gave_up(Reason::LockBusy, 300.0);
     for (interface, option) in [
         (Interface::Http, "`retry=notify`"),
         (Interface::K6, "`RETRY=notify`"),

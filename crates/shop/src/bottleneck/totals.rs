@@ -6,7 +6,8 @@ use tokio::time::Duration;
 
 use crate::{
     order::receipt::Receipt,
-    time::{Blocker, Obstacle, Part},
+    reason::{Failures, Reason},
+    time::{Blocker, Part},
 };
 
 /// Sums over the purchases of one strategy. Times are in seconds.
@@ -18,7 +19,7 @@ pub struct Totals {
     pub retries: f64,
     pub time: EnumMap<Part, f64>,
     pub blocked: EnumMap<Blocker, f64>,
-    pub gave_up: EnumMap<Obstacle, f64>,
+    pub gave_up: Failures,
     /// How often a lock was held, and for how long in all.
     pub holds: f64,
     pub hold_time: f64,
@@ -39,7 +40,7 @@ impl Totals {
         for (blocker, time) in receipt.blocked {
             self.blocked[blocker] += time.as_secs_f64();
         }
-        if let Some(obstacle) = receipt.gave_up {
+        if let Some(obstacle) = receipt.reason {
             self.gave_up[obstacle] += 1.0;
         }
         self.holds += f64::from(!receipt.hold.is_zero());
@@ -67,7 +68,7 @@ impl Totals {
             .into_iter()
             .chain(time.values_mut())
             .chain(blocked.values_mut())
-            .chain(gave_up.values_mut())
+            .chain(gave_up.counts_mut())
     }
 
     /// The time of all purchases.
@@ -78,6 +79,6 @@ impl Totals {
 
     /// The purchases that gave up on the lock, whether or not its holder was alive.
     pub(super) fn gave_up_on_lock(&self) -> f64 {
-        self.gave_up[Obstacle::Lock] + self.gave_up[Obstacle::DeadHolder]
+        self.gave_up[Reason::LockBusy] + self.gave_up[Reason::DeadHolder]
     }
 }

@@ -74,8 +74,9 @@ definitions! {
     PURCHASE_BLOCKED: "locklab_purchase_blocked_seconds_total", Kind::Counter,
         "Adds up the waits of completed purchases for a `row` on a database connection, behind a \
          `dead_holder`, and at the `attempt_limit` in front of a slow backend.";
-    PURCHASES_GIVEN_UP: "locklab_purchases_given_up_total", Kind::Counter,
-        "Counts purchases that did not get their turn, by the `obstacle` that they gave up on.";
+    PURCHASE_FAILURES: "locklab_purchase_failures_total", Kind::Counter,
+        "Counts requests that neither bought nor found the product sold out, by their `reason`. \
+         Rejected requests are counted too, but invalid ones and idempotent replays are not.";
     PURCHASE_RETRIES: "locklab_purchase_retries_total", Kind::Counter,
         "Counts retries to acquire a lock. For lock-free strategies, this metric counts retries of \
          the sale itself.";

@@ -7,12 +7,13 @@ use crate::{
     order::Order,
     outcome::{Outcome, Violation, precedes_sale},
     product::Product,
+    reason::Reason,
     stock::{
         WriteOutcome,
         idempotency::{IdempotencyRecord, StoredResult},
         ledger::{ItemResult, Sold},
     },
-    time::{Blocker, Obstacle, TimeSpent},
+    time::{Blocker, TimeSpent},
 };
 use locklab_locks::{
     duration::TIME_MAX,
@@ -67,8 +68,8 @@ pub struct Receipt {
     pub time: TimeSpent,
     /// The waits whose cause the parts do not tell.
     pub blocked: EnumMap<Blocker, Duration>,
-    /// What it gave up on, if it did.
-    pub gave_up: Option<Obstacle>,
+    /// Why it failed. `None` if it bought or found too little stock, and for a replay.
+    pub reason: Option<Reason>,
     /// Where it was first noticed that a lease had outlived its deadline, if one had.
     pub violation: Option<Violation>,
     /// Why the order failed, if its outcome is a failure.

@@ -212,15 +212,24 @@ impl NewLease {
     }
 }
 
-/// The error for a lease that expired before its grant arrived.
+/// The cause of a failure whose lease expired before its grant arrived.
+#[derive(Debug, thiserror::Error)]
+#[error("the lease expired before it was granted. Send a longer ttl{session_limit}")]
+struct LateGrant {
+    session_limit: &'static str,
+}
+
 fn late_grant(strategy: StrategyId) -> BackendError {
     let session_limit = match strategy.definition().backend {
         Backend::ZooKeeper => ". A lease lasts at most two thirds of --zookeeper-session-timeout",
         _ => "",
     };
-    let cause =
-        format!("the lease expired before it was granted. Send a longer ttl{session_limit}");
-    BackendError::Contended { backend: strategy.definition().backend_name(), cause: cause.into() }
+    let cause = Box::new(LateGrant { session_limit });
+    BackendError::Contended { backend: strategy.definition().backend_name(), cause }
+}
+
+pub(super) fn is_late_grant(error: &BackendError) -> bool {
+    matches!(error, BackendError::Contended { cause, .. } if cause.is::<LateGrant>())
 }
 
 impl LastAttempt {

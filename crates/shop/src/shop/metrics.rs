@@ -14,8 +14,9 @@ use crate::{
     mistake::Mistake,
     order::receipt::Receipt,
     outcome::{Outcome, Violation},
+    reason::Reason,
     strategy::{StrategyId, StrategyMap},
-    time::{Blocker, Obstacle, Part},
+    time::{Blocker, Part},
 };
 use locklab_locks::{
     error::BackendError, lock::ReleaseOutcome, metrics::Registry, wait::RetryPolicy,
@@ -60,6 +61,8 @@ enum WaitOutcome {
 pub struct StrategyMetrics {
     /// Purchases that have ended, by how they did.
     pub purchases: EnumMap<Outcome, Counter>,
+    /// Requests that failed, by their reason.
+    pub failures: EnumMap<Reason, Counter>,
     /// Units that were sold.
     pub sales: SaleMetrics,
     /// Attempts of buyers after their first.
@@ -82,13 +85,13 @@ impl StrategyMetrics {
         def::STRATEGY_INFO.gauge(registry, &labels).set(1.0);
         Self {
             purchases: def::PURCHASES.counters(registry, &lock, "outcome"),
+            failures: def::PURCHASE_FAILURES.counters(registry, &lock, "reason"),
             sales: SaleMetrics::new(registry, definition.name),
             retries: def::PURCHASE_RETRIES.counter(registry, &lock),
             lock: LockMetrics::new(LockRegistries::new(registry, id), definition.name),
             time: TimeMetrics {
                 parts: def::PURCHASE_TIME.gauges(registry, &lock, "part"),
                 blocked: def::PURCHASE_BLOCKED.gauges(registry, &lock, "blocker"),
-                given_up: def::PURCHASES_GIVEN_UP.counters(registry, &lock, "obstacle"),
             },
         }
     }
@@ -98,7 +101,6 @@ impl StrategyMetrics {
 pub(super) struct TimeMetrics {
     parts: EnumMap<Part, Gauge>,
     blocked: EnumMap<Blocker, Gauge>,
-    given_up: EnumMap<Obstacle, Counter>,
 }
 
 impl TimeMetrics {
@@ -108,9 +110,6 @@ impl TimeMetrics {
         }
         for (blocker, time) in receipt.blocked.iter().filter(|(_, time)| !time.is_zero()) {
             self.blocked[blocker].increment(*time);
-        }
-        if let Some(obstacle) = receipt.gave_up {
-            self.given_up[obstacle].increment(1);
         }
     }
 }

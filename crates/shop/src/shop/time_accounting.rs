@@ -1,5 +1,5 @@
 //! Turns the waits that a purchase's stopwatch has measured into the parts of its receipt, and finds
-//! what it waited behind, and gave up on.
+//! what it waited behind.
 
 use std::collections::{HashMap, hash_map::Entry};
 
@@ -7,16 +7,17 @@ use enum_map::{EnumMap, enum_map};
 use parking_lot::Mutex;
 use tokio::time::{Duration, Instant};
 
-use super::{Shop, stuck_locks::lacks_ttl};
+use super::{
+    Shop,
+    ending::{self, Circumstances},
+    stuck_locks::lacks_ttl,
+};
 use crate::{
-    order::{
-        Order,
-        receipt::{Failure, Receipt},
-    },
+    order::{Order, receipt::Receipt},
     outcome::Outcome,
     product::{Item, Product},
     strategy::{Exclusion, server::Store},
-    time::{Blocker, Obstacle, Part},
+    time::{Blocker, Part},
 };
 use locklab_locks::wait::stopwatch::{Stopwatch, Wait};
 
@@ -179,10 +180,9 @@ impl Shop {
         receipt.blocked[Blocker::Row] = atomic_wait.unwrap_or(in_database);
         let (waited, has_dead_holder) = self.accounts.behind_dead_holders(order, receipt);
         receipt.blocked[Blocker::DeadHolder] = waited;
-        // A client that disconnects, as at the end of a load test, has not run out of patience.
-        if !order.patience.gone.is_cancelled() {
-            receipt.gave_up = obstacle(receipt, is_contended, has_dead_holder);
-        }
+        let is_client_gone = order.patience.gone.is_cancelled();
+        let met = Circumstances { is_contended, has_dead_holder, is_client_gone };
+        receipt.reason = ending::reason(receipt, met).filter(|_| !receipt.repeated);
         if receipt.has_crashed() && self.lock_outlives_holder(order) {
             self.accounts.note_crash(order, if lacks_ttl(receipt) { NO_TTL } else { order.ttl });
         }
@@ -223,20 +223,4 @@ fn parts(
         Part::Work => waits[Wait::Work] + consumer_work,
         Part::Fault => waits[Wait::Fault],
     }
-}
-
-/// What a purchase gave up on. `None` if it got its turn, or failed for another reason.
-fn obstacle(receipt: &Receipt, is_contended: bool, has_dead_holder: bool) -> Option<Obstacle> {
-    let Receipt { time, blocked, .. } = receipt;
-    // An uncontended purchase queues only behind one that has no connection yet.
-    let for_connection = time[Part::Pool] + time[Part::Lock];
-    Some(match receipt.outcome {
-        Outcome::Busy if is_contended && has_dead_holder => Obstacle::DeadHolder,
-        Outcome::Busy if is_contended || blocked[Blocker::Row] > for_connection => Obstacle::Lock,
-        Outcome::Busy if for_connection > time[Part::Locklab] => Obstacle::Pool,
-        Outcome::Busy => Obstacle::Limit,
-        Outcome::Conflict if !matches!(receipt.failure, Some(Failure::Reset)) => Obstacle::Conflict,
-        Outcome::Unavailable => Obstacle::Backend,
-        _ => return None,
-    })
 }

@@ -23,6 +23,9 @@ const CONTENDED: &[&str] = &["55P03", "57014", "1205", "3572"];
 /// (`ER_NEED_REPREPARE`), which leave the transaction open, so that we roll it back.
 const ROLLED_BACK: &[&str] = &["40P01", "40001", "1213", "3058", "1020", "3101", "1412", "1615"];
 
+/// Those of [`ROLLED_BACK`] that end a deadlock.
+const DEADLOCK: &[&str] = &["40P01", "1213", "3058"];
+
 /// A constraint of the table refused the change. CHECK: Postgres 23514, MySQL 3819, MariaDB 4025. A
 /// unique key: Postgres 23505, MySQL 1062.
 const CONSTRAINT: &[&str] = &["23514", "3819", "4025", "23505", "1062"];
@@ -103,6 +106,9 @@ pub(super) fn classify(error: sqlx::Error, client_state: &ClientState) -> Backen
     let cause: Cause = error_message(&error).into();
     if is(CONTENDED) {
         return BackendError::Contended { backend, cause };
+    }
+    if is(DEADLOCK) {
+        return BackendError::deadlock(backend, cause);
     }
     if is(ROLLED_BACK) || is(CONSTRAINT) {
         return BackendError::Undone { backend, cause };
