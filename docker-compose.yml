@@ -617,7 +617,7 @@ services:
       prometheus: *healthy
     volumes:
       - ./load-tests:/load-tests:ro,z
-    # A VU takes about 2 MiB, and breakpoint-test.js starts up to 1,500.
+    # A VU takes about 2 MiB, and the comparisons start one for each client that may wait.
     mem_limit: 4g
     # Each VU's connection takes a file descriptor.
     ulimits:

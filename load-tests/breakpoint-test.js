@@ -1,26 +1,25 @@
 // More and more purchases per second until it breaks, and at which rate that was. Breaking is what
 // this test is for: exit code 99. With 0, it held up to MAX_RATE.
 //
-// The rate is that of a scenario: an executor at the root of `options` is ignored by k6, and would
-// be a closed loop that never breaks. Latency is judged by a count of slow purchases, since a
-// percentile over the whole run lags behind the rate.
+// Latency is judged by a count of slow purchases, since a percentile over the whole run lags behind the rate.
 
 import { Counter } from 'k6/metrics';
 
-import { Shop, countRate, elapsed, latencyLimits } from './lib/arrivals.js';
+import { arrivalThresholds, elapsed, highestRate } from './lib/arrivals.js';
 import { seconds, wholeNumber } from './lib/config.js';
 import { statistic, thresholdsOf } from './lib/facts.js';
-import { allOf, guarded, internal, openLoadThresholds, series } from './lib/metrics.js';
+import { allOf, internal, series } from './lib/metrics.js';
 import { summaryOfOne, timingOf } from './lib/results.js';
+import { Shop, latencyLimits } from './lib/shop.js';
 import { cellOf } from './lib/text.js';
-import { lackedOnlyVus, salesUnderLoadOf } from './lib/verdicts.js';
+import { measuredOnlyK6, salesUnderLoadOf } from './lib/verdicts.js';
 
 const MAX_RATE = wholeNumber('MAX_RATE', 5000, 2, 1e5);
 const DURATION_S = seconds('DURATION', '2m');
 /** A purchase that takes longer is slow, and so many of them are a break. */
 const SLOW_MS = wholeNumber('SLOW_MS', 1000, 1, 60000);
 const SLOW_MAX = wholeNumber('SLOW_MAX', 50, 0, 1e6);
-const SHOP = new Shop({ rate: MAX_RATE });
+const SHOP = new Shop({ stages: [{ rate: 0, endRate: MAX_RATE, durationS: DURATION_S }] });
 
 const slowPurchases = internal(new Counter('slow_purchases'));
 
@@ -30,28 +29,20 @@ const served = internal(new Counter('purchases_served'));
 const WINDOW_S = Math.ceil(DURATION_S / 60);
 const WINDOWS = Array.from({ length: Math.ceil(DURATION_S / WINDOW_S) }, (_, window) => ({ window }));
 
-// Requests that k6 breaks off are failed ones to k6, but say nothing of the server; `checks` does.
-const { http_req_failed: _, ...always } = openLoadThresholds;
-
 const breaks = (threshold) => [{ threshold, abortOnFail: true }];
 
 export const options = SHOP.options({
-  scenarios: {
-    arrivals: {
-      executor: 'ramping-arrival-rate',
-      preAllocatedVUs: SHOP.schedule.vus,
-      stages: [{ target: SHOP.schedule.iterationRate(MAX_RATE), duration: `${DURATION_S}s` }],
-    },
-  },
+  scenarios: { arrivals: SHOP.scenario },
   thresholds: {
     ...allOf(
-      always,
       SHOP.salesThresholds(),
       { purchase_latency: latencyLimits() ?? [] },
       ...WINDOWS.map((tags) => ({ [series('purchases_served', tags)]: ['count>=0'] })),
     ),
     exceptions: breaks('count==0'),
     dropped_iterations: breaks('count==0'),
+    late_arrivals: breaks(...arrivalThresholds.late_arrivals),
+    // Requests that k6 breaks off count in `http_req_failed`, but say nothing of the server.
     checks: breaks('rate==1'),
     slow_purchases: breaks(`count<=${SLOW_MAX}`),
   },
@@ -61,12 +52,8 @@ export function setup() {
   return SHOP.open();
 }
 
-export default guarded(function buy(sale) {
-  const product = SHOP.nextProduct(sale);
-  if (!product) return;
-  const rate = MAX_RATE * Math.min(1, elapsed() / DURATION_S);
-  countRate(rate);
-  const { outcome, latency_ms: latency } = SHOP.buy(sale, product);
+export default SHOP.clients(async (sale, product) => {
+  const { outcome, latency_ms: latency } = await SHOP.buy(sale, product);
   slowPurchases.add(latency > SLOW_MS ? 1 : 0, SHOP.order.tags);
   if (outcome === 'sold' || outcome === 'sold_out') {
     served.add(1, { window: Math.floor(elapsed() / WINDOW_S) });
@@ -78,8 +65,7 @@ export function teardown(sale) {
 }
 
 export function handleSummary(data) {
-  const highest = statistic(data.metrics, 'arrival_rate', {}, 'max');
-  const offered = highest === null ? null : Math.round(highest);
+  const offered = highestRate(data.metrics);
   const counts = WINDOWS.map((tags) => statistic(data.metrics, 'purchases_served', tags, 'count'));
   const rate = offered === null ? null : Math.max(...counts) / WINDOW_S;
   const judged = thresholdsOf(data.metrics);
@@ -87,7 +73,7 @@ export function handleSummary(data) {
     .filter((name) => judged.some(({ metric, ok }) => metric === name && !ok));
   const timing = timingOf(data, SHOP.loadOf(data.metrics));
   const { bottleneck } = timing;
-  const broke = judged.length === 0 || lackedOnlyVus(data.metrics, bottleneck) ? null : why.length > 0;
+  const broke = judged.length === 0 || measuredOnlyK6(data.metrics, bottleneck) ? null : why.length > 0;
   const peak = `${cellOf(rate)} purchases/s (${cellOf(offered)}/s offered)`;
   const notes = broke ? ['This test is expected to end with a break. k6 checks every 2 s, so it may have begun earlier.'] : [];
   return summaryOfOne(data, {

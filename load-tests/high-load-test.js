@@ -7,7 +7,6 @@ import http from 'k6/http';
 
 import { ConstantLoad, MIN_SOLD, latencyLimits } from './lib/capacity.js';
 import { BASE_URL, seconds, wholeNumber } from './lib/config.js';
-import { guarded } from './lib/metrics.js';
 import { chosenLock } from './lib/strategies.js';
 
 const LOCK = chosenLock(); // -e LOCK=…, or `safe`
@@ -19,19 +18,14 @@ const load = new ConstantLoad({ rate: RATE, durationS: DURATION_S, products: 100
 
 // `load.options` adds the thresholds that fail a run in which nothing was bought, or a missing lock did no harm.
 export const options = load.options({
-  scenarios: {
-    arrivals: {
-      executor: 'constant-arrival-rate',
-      // A multiple of RATE: iterations are skipped at random, so that clients arrive independently.
-      rate: load.iterationRate,
-      duration: `${DURATION_S}s`,
-      preAllocatedVUs: load.vus,
-    },
-  },
+  // A few VUs send all purchases, at random times, and never wait for a response.
+  scenarios: { arrivals: load.scenario },
   thresholds: {
     checks: ['rate==1'],
     http_req_failed: ['rate==0'],
+    // k6 must send the load that the summary claims. It drops an arrival if VUS purchases are in flight already.
     dropped_iterations: ['count==0'],
+    late_arrivals: ['rate<=0.01'],
     purchase_latency: latencyLimits() ?? ['p(95)<500', 'p(99)<1000'], // P95_MS and P99_MS replace these
     // Without retries, a correct lock turns some clients away, so the default asks only for half.
     sold_share: [`rate>=${MIN_SOLD ?? 0.5}`],
@@ -48,16 +42,13 @@ export function setup() {
   return load.open();
 }
 
-// `guarded` fails the run on an exception, which k6 would only log.
-export default guarded((sale) => {
-  const product = load.nextProduct(sale);
-  if (!product) return;
-
+// Runs once for each client. An exception fails the run.
+export default load.clients(async (sale, product) => {
   const body = JSON.stringify({ product_id: product, ...load.purchase });
-  const response = http.post(`${BASE_URL}/purchase`, body, load.params());
+  const response = await http.asyncRequest('POST', `${BASE_URL}/purchase`, body, load.params());
 
   // Checks that the purchase was decided, and feeds metrics such as `purchases` and `purchase_latency`.
-  load.count(sale, product, response);
+  await load.count(sale, product, response);
 });
 
 // GET /audit says what was really sold, and whether the lock was put to the test.

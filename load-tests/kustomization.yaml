@@ -50,6 +50,8 @@ configMapGenerator:
       - lib/run.js
       - lib/sale-rule.js
       - lib/sales-count.js
+      - lib/schedule.js
+      - lib/shop.js
       - lib/strategies.js
       - lib/summary.js
       - lib/text.js

@@ -5,13 +5,14 @@ import { check, sleep } from 'k6';
 import exec from 'k6/execution';
 import { Counter, Gauge } from 'k6/metrics';
 
-import { Shop, elapsed, latencyLimits } from './lib/arrivals.js';
-import { connect, readAudit, readMetrics } from './lib/client.js';
+import { arrivalThresholds, elapsed } from './lib/arrivals.js';
+import { readAudit, readMetrics } from './lib/client.js';
 import { seconds, wholeNumber } from './lib/config.js';
 import { statistic } from './lib/facts.js';
-import { allOf, guarded, internal, openLoadThresholds } from './lib/metrics.js';
+import { allOf, guarded, internal, responseThresholds } from './lib/metrics.js';
 import { requireOneMachine } from './lib/products.js';
 import { summaryOfOne } from './lib/results.js';
+import { Shop, latencyLimits } from './lib/shop.js';
 import { salesUnderLoadOf } from './lib/verdicts.js';
 
 const RATE = wholeNumber('RATE', 100, 1, 1e5);
@@ -23,7 +24,7 @@ const LOOK_EVERY_S = Math.max(1, Math.floor(DURATION_S / 100));
 const MB = 1024 * 1024;
 // So few products that their histories are full after the first third. In a long time there is a
 // second in which nothing moves.
-const SHOP = new Shop({ rate: RATE, products: 10, overheadS: 1 });
+const SHOP = new Shop({ stages: [{ rate: RATE, durationS: DURATION_S }], products: 10, overheadS: 1 });
 
 /**
  * Growth is from the highest value of the first third, in which buffers fill up and histories become
@@ -47,17 +48,14 @@ const highest = {};
 
 export const options = SHOP.options({
   scenarios: {
-    arrivals: {
-      executor: 'constant-arrival-rate',
-      rate: SHOP.schedule.iterationRate(RATE),
-      duration: `${DURATION_S}s`,
-      preAllocatedVUs: SHOP.schedule.vus,
-    },
+    arrivals: SHOP.scenario,
     watch: { // one VU, which remembers what was highest
       executor: 'constant-vus', vus: 1, duration: `${DURATION_S}s`, exec: 'watch',
     },
   },
-  thresholds: allOf(openLoadThresholds, SHOP.salesThresholds(), {
+  // Each stream keeps up to so many idle connections after a burst. More would look like a leak of open files.
+  batchPerHost: Math.ceil(Math.min(50, GROWTH_FDS / 2 / SHOP.arrivals.streamsFor(1))),
+  thresholds: allOf(arrivalThresholds, responseThresholds, SHOP.salesThresholds(), {
     purchase_latency: latencyLimits() ?? [],
     server_memory_compared: ['count>0'],
     server_open_fds_compared: ['count>0'],
@@ -77,12 +75,7 @@ export function setup() {
   return SHOP.open();
 }
 
-export default guarded(function buy(sale) {
-  const product = SHOP.nextProduct(sale);
-  if (product) SHOP.buy(sale, product);
-  // A VU that connected only for a late first purchase would look like a leak of open files.
-  else if (exec.vu.iterationInScenario === 0) connect();
-});
+export default SHOP.clients((sale, product) => SHOP.buy(sale, product));
 
 export const watch = guarded(({ names }) => {
   const read = readMetrics();

@@ -1,11 +1,12 @@
 // A steady load, a sudden multiple of it, and the steady load again. During the spike the server may
 // refuse what it cannot take; it must get everything right, and be quick again afterwards.
 
-import { Shop, countRate, elapsed, latencyLimits } from './lib/arrivals.js';
+import { arrivalThresholds } from './lib/arrivals.js';
 import { column, summaryOfMany } from './lib/comparison.js';
 import { seconds, wholeNumber } from './lib/config.js';
-import { allOf, guarded, openLoadThresholds, reportOnly, series } from './lib/metrics.js';
+import { allOf, reportOnly, responseThresholds, series } from './lib/metrics.js';
 import { makeOrder } from './lib/parameters.js';
+import { Shop, latencyLimits } from './lib/shop.js';
 import { salesUnderLoadOf } from './lib/verdicts.js';
 
 const RATE = wholeNumber('RATE', 50, 1, 1e5);
@@ -16,8 +17,15 @@ const DURATION_S = seconds('DURATION', '10s');
 const LIMITS = latencyLimits() ?? ['p(95)<500'];
 const EDGE_S = 1;
 
-const SHOP = new Shop({ rate: SPIKE_RATE });
-const [STEADY, PEAK] = [RATE, SPIKE_RATE].map((rate) => SHOP.schedule.iterationRate(rate));
+const SHOP = new Shop({
+  stages: [
+    { rate: RATE, durationS: DURATION_S },
+    { rate: RATE, endRate: SPIKE_RATE, durationS: EDGE_S },
+    { rate: SPIKE_RATE, durationS: DURATION_S },
+    { rate: SPIKE_RATE, endRate: RATE, durationS: EDGE_S },
+    { rate: RATE, durationS: DURATION_S },
+  ],
+});
 const PHASES = ['before', 'spike', 'after'];
 const ORDERS = {};
 PHASES.forEach((phase) => { ORDERS[phase] = makeOrder(SHOP.purchase, { phase }); });
@@ -27,27 +35,14 @@ function phaseAt(time) {
   return time < 2 * DURATION_S + 2 * EDGE_S ? 'spike' : 'after';
 }
 
-const { checks, http_req_failed: failed, ...always } = openLoadThresholds;
+const { checks, http_req_failed: failed } = responseThresholds;
 
 export const options = SHOP.options({
-  scenarios: {
-    arrivals: {
-      executor: 'ramping-arrival-rate',
-      startRate: STEADY,
-      preAllocatedVUs: SHOP.schedule.vus,
-      stages: [
-        { target: STEADY, duration: `${DURATION_S}s` },
-        { target: PEAK, duration: `${EDGE_S}s` },
-        { target: PEAK, duration: `${DURATION_S}s` },
-        { target: STEADY, duration: `${EDGE_S}s` },
-        { target: STEADY, duration: `${DURATION_S}s` },
-      ],
-    },
-  },
+  scenarios: { arrivals: SHOP.scenario },
   thresholds: allOf(
     ...PHASES.map((phase) => reportOnly({ phase })),
     ...PHASES.map((phase) => ({ [series('purchases', { phase })]: ['count>0'] })),
-    always,
+    arrivalThresholds,
     SHOP.salesThresholds(),
     ...['before', 'after'].map((phase) => ({
       [series('checks', { phase })]: checks,
@@ -65,13 +60,7 @@ export function setup() {
   return SHOP.open();
 }
 
-export default guarded(function buy(sale) {
-  const product = SHOP.nextProduct(sale);
-  if (!product) return;
-  const phase = phaseAt(elapsed());
-  countRate(phase === 'spike' ? SPIKE_RATE : RATE);
-  SHOP.buy(sale, product, ORDERS[phase]);
-});
+export default SHOP.clients((sale, product, timeS) => SHOP.buy(sale, product, ORDERS[phaseAt(timeS)]));
 
 export function teardown(sale) {
   SHOP.audit(sale);

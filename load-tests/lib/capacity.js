@@ -1,15 +1,15 @@
 // The steps of high-load-test.js: a constant load, its throughput, and its summary.
 
-import exec from 'k6/execution';
 import { Counter, Gauge } from 'k6/metrics';
 
-import { IS_POISSON, MIN_SOLD, Shop, latencyLimits } from './arrivals.js';
+import { IS_POISSON, elapsed } from './arrivals.js';
 import { purchaseParams, receiptOf } from './client.js';
 import { isSet, markUnused } from './config.js';
 import { factsOf, statistic } from './facts.js';
 import { internal, isDecided } from './metrics.js';
 import { summaryOfOne } from './results.js';
 import { flagLoad, loadText } from './run.js';
+import { MIN_SOLD, Shop, latencyLimits } from './shop.js';
 import { cellOf, ms } from './text.js';
 import { salesUnderLoadOf } from './verdicts.js';
 
@@ -39,7 +39,7 @@ export class Throughput {
    * @param {Plan} plan
    */
   count({ plannedS, workS, isClosed }) {
-    const time = (Date.now() - exec.scenario.startTime) / 1000;
+    const time = elapsed();
     if (this.isFirst || time > plannedS) this.times.add(time);
     if (time > plannedS + (isClosed ? 0 : workS)) this.late.add(1);
     this.isFirst = false;
@@ -81,12 +81,10 @@ function closedLoop() {
 
 export class ConstantLoad extends Shop {
   /** @param {{rate: number, durationS: number, products: number, purchase: {lock_strategy: string}}} load */
-  constructor(load) {
-    super(load);
-    this.durationS = load.durationS;
-    /** The rate and the VUs that the scenario needs. */
-    this.iterationRate = this.schedule.iterationRate(load.rate);
-    this.vus = this.schedule.vus;
+  constructor({ rate, durationS, ...load }) {
+    super({ stages: [{ rate, durationS }], ...load });
+    this.rate = rate;
+    this.durationS = durationS;
     this.responses = new Throughput('responses');
     this.sales = new Throughput('sales');
   }
@@ -96,10 +94,8 @@ export class ConstantLoad extends Shop {
    * @returns {object}
    */
   options(own) {
-    // Thresholds on rates pass if nothing ran.
-    const thresholds = { iterations: ['count>0'], ...own.thresholds };
     const unless = IS_POISSON && isSet('ARRIVALS') && 'ARRIVALS=poisson';
-    return super.options({ ...own, thresholds }, { followsScenario: true, unless });
+    return super.options(own, { followsScenario: true, unless });
   }
 
   /**
@@ -111,7 +107,7 @@ export class ConstantLoad extends Shop {
     return { plannedS: load.iterations ? 0 : load.durationS, workS: this.workS, isClosed: true };
   }
 
-  /** @returns {import('./arrivals.js').Sale & {plan: Plan}} */
+  /** @returns {import('./shop.js').Sale & {plan: Plan}} */
   open() {
     const plan = this.planOf(closedLoop());
     // The clients of a closed loop collide on purpose.
@@ -127,12 +123,13 @@ export class ConstantLoad extends Shop {
    * @param {object} sale
    * @param {string} product
    * @param {object} response
+   * @returns {Promise<void>}
    */
   count(sale, product, response) {
     const receipt = receiptOf(response);
-    this.countReceipt(sale, product, receipt);
     if (isDecided(receipt.outcome)) this.responses.count(sale.plan);
     if (receipt.outcome === 'sold') this.sales.count(sale.plan);
+    return this.countReceipt(sale, product, receipt);
   }
 
   /**

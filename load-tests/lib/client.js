@@ -172,6 +172,11 @@ export function purchase(order, product, key) {
   return receiptOf(send(order, product, key ? named(how, key) : how), key);
 }
 
+/** The same without a key, and without blocking the VU. */
+export async function purchaseAsync(order, product) {
+  return receiptOf(await http.asyncRequest('POST', `${BASE_URL}/purchase`, bodyOf(order, product), purchaseParams(order)));
+}
+
 /** The headers and tags of an order's requests. They are made in a VU, because only there is the run's id known. */
 export function purchaseParams(order) {
   order.params ??= params('purchase', order.tags);
@@ -221,11 +226,11 @@ export function isProductLost(product, lock) {
 /**
  * @param {string} product
  * @param {string} lock
- * @returns {boolean} False also if the server cannot say now.
+ * @returns {Promise<boolean>} False also if the server cannot say now.
  */
-export function isSoldOut(product, lock) {
+export async function isSoldOut(product, lock) {
   const how = { ...params('stock'), responseCallback: null };
-  const response = http.get(`${BASE_URL}/stock${productPath(product, lock)}`, how);
+  const response = await http.asyncRequest('GET', `${BASE_URL}/stock${productPath(product, lock)}`, null, how);
   return response.status === 200 && response.json('stock') <= 0;
 }
 
@@ -245,12 +250,17 @@ export function crash(order, product) {
  * k6 ignores the idle timeout, and a POST fails with EOF if the server closes the connection just
  * then. A GET is retried on a new connection, so one goes first.
  */
-export function refreshConnection() {
-  if (Date.now() - lastUsedAt > idleMaxMs) connect();
+export function isConnectionStale() {
+  return Date.now() - lastUsedAt > idleMaxMs;
+}
+
+/** That GET, without blocking the VU. */
+export async function reconnect() {
+  markUsed(await http.asyncRequest('GET', `${BASE_URL}/livez`, null, params('livez')));
 }
 
 function send(order, product, how) {
-  refreshConnection();
+  if (isConnectionStale()) connect();
   return markUsed(http.post(`${BASE_URL}/purchase`, bodyOf(order, product), how));
 }
 
@@ -266,7 +276,7 @@ function problemOf(response) {
 /** One by one: k6 then builds no object from the whole body, which costs more. */
 function decided(response) {
   const receipt = {};
-  ['outcome', 'retries', 'contended', 'wait_ms', 'hold_ms', 'ttl_violated', 'degraded'].forEach((member) => {
+  ['outcome', 'retries', 'contended', 'wait_ms', 'hold_ms', 'duration_ms', 'ttl_violated', 'degraded'].forEach((member) => {
     receipt[member] = response.json(member);
   });
   if (typeof receipt.outcome !== 'string') {

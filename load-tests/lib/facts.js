@@ -65,7 +65,8 @@ export function thresholdsOf(metrics) {
     Object.entries(metrics[metric].thresholds || {}).forEach(([threshold, { ok }]) => {
       const [which] = threshold.split(/[<>=!]/); // `p(95)<500` is about values['p(95)']
       if (ok && /^(count|max|rate)>=0$/.test(threshold)) return; // only there to be reported
-      if (ok && metric === 'sold_share' && shareOf(metrics, metric) === null) return; // a default that did not apply
+      // A default that did not apply, as in a closed loop.
+      if (ok && ['sold_share', 'late_arrivals'].includes(metric) && shareOf(metrics, metric) === null) return;
       const value = wasCounted(metrics, metric) ? statistic(metrics, metric, {}, which) : null;
       verdicts.push({ metric, threshold, ok, value });
     });

@@ -69,6 +69,15 @@ export function guarded(iteration) {
   };
 }
 
+/**
+ * The same for asynchronous code, in which an exception would end all other purchases of the VU.
+ * @param {Error} error
+ */
+export function countException(error) {
+  exceptions.add(1);
+  console.error(error.stack ?? error);
+}
+
 /** Ends the run with exit code 108. k6 does not tell `handleSummary` about an abort. */
 export function abort(message) {
   aborts.add(1);
@@ -167,14 +176,15 @@ export function ledgerThresholds(products, tags) {
   };
 }
 
-/** What holds for every load that does not wait for answers. */
+/** Every purchase got a valid response. Both pass when nothing ran. */
+export const responseThresholds = { checks: ['rate==1'], http_req_failed: ['rate==0'] };
+
+/** What holds for every load of k6's arrival-rate executors. */
 export const openLoadThresholds = {
   // The samples of an arrival that no VU could take are missing from every other metric.
   dropped_iterations: ['count==0'],
-  // The rates below pass when nothing ran: this one does not.
   iterations: ['count>0'],
-  checks: ['rate==1'],
-  http_req_failed: ['rate==0'],
+  ...responseThresholds,
 };
 
 const COUNTERS = [

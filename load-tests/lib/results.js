@@ -29,10 +29,31 @@ const TARGETS = /^(purchase_latency|slow_purchases|sold_share|dropped_iterations
  * @property {string} [lock]
  * @property {?number} [purchases]
  * @property {?Record<string, number>} [time_ms]
- * @property {?{cause: string, name: string, evidence: string, advice: string}} [bottleneck]
+ * @property {?{cause: string, name: string, evidence: string, advice: string, lateness?: string}} [bottleneck]
  * @property {?number} [scheduler_wait_ms]
  * @property {?number} [scheduler_wait_share]
  */
+
+/**
+ * The bottleneck of a run in which k6 did not keep up. Its bursts make the server look slow, so this replaces what
+ * the server found.
+ * @param {object} metrics
+ * @returns {Timing['bottleneck'] | undefined}
+ */
+function lateGenerator(metrics) {
+  const drops = statistic(metrics, 'dropped_iterations', {}, 'count');
+  const causedDrops = 2 * statistic(metrics, 'late_drops', {}, 'count') > drops;
+  if (!causedDrops && !thresholdsOf(metrics).some(({ metric, ok }) => metric === 'late_arrivals' && !ok)) return undefined;
+  return {
+    cause: 'generator',
+    name: 'the load generator',
+    lateness: `k6 sent ${percent(statistic(metrics, 'late_arrivals', {}, 'rate'))} of its purchases late` +
+      `${causedDrops ? `, and dropped ${counted(drops, 'arrival')}` : ''}`,
+    evidence: `k6 fell up to ${Math.round(statistic(metrics, 'arrival_delay', {}, 'max'))} ms behind its schedule, and sent the ` +
+      'overdue purchases in bursts. So the latencies and the failures of this run are partly its own.',
+    advice: 'Give k6 more CPU or a machine of its own, split the load with --execution-segment, or lower the rate.',
+  };
+}
 
 /**
  * Asks the server where the time went. Of several strategies, it asks about the one that dropped the most iterations.
@@ -46,7 +67,8 @@ export function timingOf({ metrics, setup_data: setup }, load) {
   const locks = Object.keys(setup?.totals ?? {});
   locks.sort((a, b) => droppedUnder({ scenario: b }) - droppedUnder({ scenario: a }));
   const [lock] = locks;
-  if (!setup?.totals?.[lock] || (locks.length > 1 && dropped === 0)) return {};
+  const late = lateGenerator(metrics);
+  if (!setup?.totals?.[lock] || (locks.length > 1 && dropped === 0)) return { bottleneck: late };
   const targets = thresholdsOf(metrics).filter(({ metric }) => TARGETS.test(metric));
   const isOpen = targets.length > 0 && !flagLoad();
   const reply = tryBottleneck(lock, setup.totals[lock], {
@@ -54,7 +76,7 @@ export function timingOf({ metrics, setup_data: setup }, load) {
     ...(isOpen && { met_target: targets.every(({ ok }) => ok), dropped }),
   });
   // Other scripts make their clients contend on purpose, and have a bottleneck only if their load fell behind.
-  return { lock, ...reply, ...(!load && dropped === 0 && { bottleneck: null }) };
+  return { lock, ...reply, ...(!load && dropped === 0 && { bottleneck: null }), ...(late && { bottleneck: late }) };
 }
 
 /**
@@ -73,14 +95,35 @@ function timeNotes({ lock, purchases, time_ms: time }) {
 
 /**
  * @param {object} metrics
+ * @returns {?{avg: number, p99: ?number}} The latency that k6 measured, and the server did not.
+ */
+function timeOutsideOf(metrics) {
+  const [avg, p99] = ['avg', 'p(99)'].map((it) => statistic(metrics, 'time_outside_server', {}, it));
+  return avg === null ? null : { avg, p99: factsOf(metrics).decided < ENOUGH.p99 ? null : p99 };
+}
+
+/**
+ * @param {?{avg: number, p99: ?number}} outside
+ * @returns {string[]} A slow network and a busy k6 look the same, so the note blames neither.
+ */
+function outsideNotes(outside) {
+  if (!outside) return [];
+  const p99 = outside.p99 === null ? '' : `, with a p99 of ${ms(outside.p99, ' ms')}`;
+  return [`Outside the server, in the network, a proxy or k6: ${ms(outside.avg, ' ms')} on average${p99}.`];
+}
+
+/**
+ * @param {object} metrics
  * @param {?object} [bottleneck]
+ * @param {Load} [load]
  * @returns {string[]}
  */
-function droppedNotes(metrics, bottleneck) {
-  if (statistic(metrics, 'dropped_iterations', {}, 'count') === 0) return [];
+function droppedNotes(metrics, bottleneck, load) {
+  if (statistic(metrics, 'dropped_iterations', {}, 'count') === 0 || bottleneck?.lateness) return [];
   if (flagLoad()) return ['The time ran out before all --iterations were done. Raise --duration.'];
-  const unexplained = ' No measurement shows why. More VUs (-e VUS=…) outlast a short stall of the server or of k6.';
-  return [`k6 dropped iterations because all VUs were busy.${bottleneck ? '' : unexplained}`];
+  const why = load ? `its limit of ${counted(load.vus, 'purchase')} in flight was reached` : 'all VUs were busy';
+  const unexplained = ' No measurement shows why. A higher limit (-e VUS=…) outlasts a short stall of the server.';
+  return [`k6 dropped arrivals because ${why}.${bottleneck ? '' : unexplained}`];
 }
 
 /**
@@ -152,6 +195,7 @@ export function serverSummary(data, {
   timing = measured ? timingOf(data, load) : {}, ...rest
 }) {
   const { bottleneck, time_ms: time = null } = timing;
+  const outside = timeOutsideOf(data.metrics);
   return summary(data, {
     url: SHOWN_URL,
     server: {
@@ -164,6 +208,7 @@ export function serverSummary(data, {
       ...facts,
       time_ms: time,
       ...(load && {
+        time_outside_server_ms: outside,
         scheduler_wait_ms: timing.scheduler_wait_ms ?? null,
         scheduler_wait_share: timing.scheduler_wait_share ?? null,
         locklab_bound: time && bottleneck?.cause === 'cpu',
@@ -171,7 +216,8 @@ export function serverSummary(data, {
     },
     notes: [
       ...timeNotes(timing),
-      ...droppedNotes(data.metrics, bottleneck),
+      ...outsideNotes(outside),
+      ...droppedNotes(data.metrics, bottleneck, load),
       ...(bottleneck ? [bottleneck.evidence, bottleneck.advice] : []),
       ...shedNotes(data.metrics),
       ...notes,

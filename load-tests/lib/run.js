@@ -53,10 +53,18 @@ export function runOptions(products) {
   };
 }
 
+/** @returns {{start: number, share: number}} This machine's part of the load, from --execution-segment. */
+export function machineShare() {
+  const [start, end] = (exec.test.options.executionSegment || '0:1').split(':').map((fraction) => {
+    const [numerator, denominator = 1] = fraction.split('/');
+    return numerator / denominator;
+  });
+  return { start, share: end - start };
+}
+
 /** Whether k6 leaves a part of the load to other machines. */
 export function isShare() {
-  const { executionSegment: segment } = exec.test.options;
-  return Boolean(segment) && segment !== '0:1';
+  return machineShare().share < 1;
 }
 
 /** For scripts that are not a load: one VU, and one iteration. */

@@ -9,6 +9,8 @@ import { NOTHING_JUDGED, NOTHING_MEASURED, cellOf, counted, ms, percent } from '
 
 export const NO_RECOVERY = 'no client bought again after an outage';
 const REASONS_MAX = 3;
+/** The thresholds that no load excuses. */
+const CORRECTNESS = /^(units_oversold|lost_updates|audits_ok|exceptions)\b/;
 /** An arrival-rate scenario ends with its last iteration, slightly before its duration. */
 const EARLY_END_S = 2;
 
@@ -28,6 +30,8 @@ const DOUBTS = {
   queued_races: () => 'with `fifo`, the purchases of one process take turns, so the lock was not tested. ' +
     'Use another RETRY, or start the server with --servers 2',
   collisions: () => 'no purchase met another while there was stock, so the lock was not tested. Raise DELAY or VUS',
+  latency_samples: (_, { threshold, value }) => `a limit on that percentile of the latency needs ${threshold.split('>=')[1]} purchases, ` +
+    `but only ${value} were measured. Raise the rate or the duration`,
 };
 
 /** What a crossed threshold means, by metric, most important first. */
@@ -49,7 +53,8 @@ const REASONS = {
   http_req_failed: (ratio) => `${percent(ratio)} of requests failed`,
   purchase_latency: (time, threshold) => `latency missed ${threshold} with ${ms(time, ' ms') ?? 'n/a'}`,
   slow_purchases: (n) => counted(n, 'slow purchase'),
-  dropped_iterations: (n) => counted(n, 'dropped iteration'),
+  dropped_iterations: (n) => counted(n, 'dropped arrival'),
+  late_arrivals: (ratio) => `k6 sent ${percent(ratio)} of its purchases late`,
   units_sold: (n) => `${n ?? 'none'} sold`,
   checks: (ratio, _, { checks }) => {
     const names = checks.filter(({ fails }) => fails > 0).map(({ name }) => `"${name}"`);
@@ -65,23 +70,23 @@ const REASONS = {
 };
 
 /**
- * @param {{metric: string}} threshold One that was crossed.
+ * @param {{metric: string, threshold: string, value: ?number}} crossed
  * @returns {string | undefined} Why the run tested too little, if that is all that the threshold shows.
  */
-function doubtOf({ metric }) {
-  const [, name, lock] = metric.match(/^(\w+)(?:\{lock:(.*)\})?/);
-  return DOUBTS[name]?.(lock);
+function doubtOf(crossed) {
+  const [, name, lock] = crossed.metric.match(/^(\w+)(?:\{lock:(.*)\})?/);
+  return DOUBTS[name]?.(lock, crossed);
 }
 
 /**
- * Whether the run failed only because k6 had too few VUs, which is no result about the server.
+ * Whether the run failed only because k6 was late, or allowed too few purchases in flight. That is no result about the server.
  * @param {object} metrics
- * @param {?{cause: string}} [bottleneck]
+ * @param {?{cause: string, lateness?: string}} [bottleneck]
  * @returns {boolean}
  */
-export function lackedOnlyVus(metrics, bottleneck) {
-  return bottleneck?.cause === 'generator' &&
-    thresholdsOf(metrics).every((it) => it.ok || it.metric === 'dropped_iterations' || doubtOf(it));
+export function measuredOnlyK6(metrics, bottleneck) {
+  const isExcused = ({ metric }) => (bottleneck.lateness ? !CORRECTNESS.test(metric) : metric === 'dropped_iterations');
+  return bottleneck?.cause === 'generator' && thresholdsOf(metrics).every((it) => it.ok || isExcused(it) || doubtOf(it));
 }
 
 /** The crossed thresholds in words. */
@@ -175,7 +180,7 @@ export function verdictOf({ metrics, state }, {
   if (crossed.length > 0) {
     if (crossed.every(doubtOf)) return `INCONCLUSIVE: ${doubtOf(crossed.at(-1))}`;
     const reasons = reasonsOf(crossed, metrics, checks);
-    if (lackedOnlyVus(metrics, bottleneck)) return `INCONCLUSIVE: ${reasons}${limit}`;
+    if (measuredOnlyK6(metrics, bottleneck)) return `INCONCLUSIVE: ${bottleneck.lateness ?? reasons}${limit}`;
     const unserved = isLoad && !crossed.some(({ metric }) => metric === 'sold_share') ? turnedAwayOf(metrics) : '';
     return `FAIL: ${failed ? failed(reasons) : reasons}${unserved}${limit}`;
   }

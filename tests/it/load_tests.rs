@@ -13,6 +13,7 @@ mod distributed;
 mod evidence;
 mod failover;
 mod faulty_servers;
+mod generator;
 mod ignored_variables;
 mod k6_invocation;
 mod latency;
@@ -35,7 +36,7 @@ use serde_json::json;
 
 use crate::support::{
     cpu_budget::{Share, reserve},
-    k6::{ABORTED, SCRIPT_EXCEPTION, THRESHOLD_CROSSED, answer, inspect, k6, oversold},
+    k6::{ABORTED, SCRIPT_EXCEPTION, THRESHOLD_CROSSED, answer, k6, oversold},
     locklab_server::Server,
 };
 use purchase_gate::overlapping;
@@ -190,14 +191,12 @@ async fn high_load_passes_with_a_lock_and_fails_on_lost_updates() {
     control.assert_crossed_only(&[
         "audits_ok",
         "dropped_iterations",
+        "latency_samples",
         "lost_updates",
         "purchase_latency",
         "purchase_latency",
         "units_oversold",
     ]);
-    // A ramp would put a time of low load into the percentiles.
-    let options = inspect("high-load-test.js").await;
-    assert_eq!(options["scenarios"]["arrivals"]["executor"], "constant-arrival-rate");
 }
 
 /// Most requests are shed within a millisecond, which says nothing about a purchase's latency.
@@ -261,6 +260,8 @@ async fn spike_passes_with_a_lock_and_judges_each_phase() {
         "dropped_iterations",
         "http_req_failed{phase:after}",
         "http_req_failed{phase:before}",
+        "latency_samples{phase:after}",
+        "latency_samples{phase:before}",
         "lost_updates",
         "purchase_latency{phase:after}",
         "purchase_latency{phase:before}",

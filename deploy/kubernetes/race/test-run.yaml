@@ -46,7 +46,7 @@ spec:
         cpu: 500m
         memory: 256Mi
       limits:
-        # A VU takes about 2 MiB, and breakpoint-test.js starts up to 1,500.
+        # A VU takes about 2 MiB, and the comparisons start one for each client that may wait.
         memory: 4Gi
     securityContext: &pod
       runAsNonRoot: true
@@ -100,6 +100,8 @@ spec:
                   - {key: run.js, path: lib/run.js}
                   - {key: sale-rule.js, path: lib/sale-rule.js}
                   - {key: sales-count.js, path: lib/sales-count.js}
+                  - {key: schedule.js, path: lib/schedule.js}
+                  - {key: shop.js, path: lib/shop.js}
                   - {key: strategies.js, path: lib/strategies.js}
                   - {key: summary.js, path: lib/summary.js}
                   - {key: text.js, path: lib/text.js}

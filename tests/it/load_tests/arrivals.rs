@@ -13,22 +13,18 @@ use crate::support::{
 const NO_LATENCY_LIMITS: [&str; 3] = ["P95_MS=60000", "P99_MS=60000", "SLOW_MS=60000"];
 const BUSY: &str = r#"{"outcome": "busy", "retries": 0, "wait_ms": 0, "contended": true}"#;
 
-/// The bounds are over six standard deviations wide. A dropped iteration does not move them.
+/// The bounds are over six standard deviations wide.
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn default_arrivals_keep_the_rate_and_pick_products_at_random() {
     let _cpu = reserve(Share::Core).await;
     let stub = Stub::start(&answer()).await;
-    let load = ["RATE=50", "DURATION=4s", "PRODUCTS=2", "VUS=200"];
+    let load = ["RATE=50", "DURATION=4s", "PRODUCTS=2", "VUS=500"];
     let run = k6(&stub.url, "high-load-test.js", &load).await.assert_output("Arrivals: poisson");
-    let count = |name: &str| run.report["metrics"][name]["values"]["count"].as_f64().unwrap_or(0.0);
-    let scheduled = count("iterations") + count("dropped_iterations");
-    // k6 starts a few more iterations if its timer for the end is late.
-    assert!((1999.0..=2100.0).contains(&scheduled), "{scheduled}: {}", run.text);
-    let share = count("purchases") / count("iterations");
-    assert!((0.05..0.15).contains(&share), "{share}: {}", run.text);
     let products: Vec<_> = stub.purchases().iter().map(|it| it["product_id"].clone()).collect();
+    assert!((110..=290).contains(&products.len()), "{}", run.text);
+    assert_eq!(run.report["purchases"], products.len(), "{}", run.text);
     assert!(products.iter().any(|it| *it != products[0]), "{products:?}");
     // In turn, a product comes at most twice in a row.
     assert!(products.windows(3).any(|it| it[0] == it[1] && it[1] == it[2]), "{products:?}");
@@ -44,7 +40,7 @@ async fn every_load_script_has_poisson_arrivals_and_takes_min_sold() {
     let variables = [&load[..], &["MIN_SOLD=99%"]].concat();
     for script in ["high-load-test.js", "breakpoint-test.js", "spike-test.js", "soak-test.js"] {
         let run = k6(&stub.url, script, &variables).await.assert_crossed("sold_share");
-        assert_eq!(run.assert_output("One in 10 iterations").report["arrivals"], "poisson");
+        assert_eq!(run.report["arrivals"], "poisson");
     }
 }
 
@@ -147,15 +143,16 @@ async fn even_arrivals_warn_if_they_hide_contention() {
     }
 }
 
+/// No purchase gets its response before all have been sent.
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
-async fn the_default_number_of_vus_covers_the_work() {
+async fn the_default_limit_in_flight_covers_the_work() {
     let _cpu = reserve(Share::Core).await;
-    let stub = Stub::start(&answer()).await;
-    for (work, vus) in [("DELAY=", 10), ("DELAY=1.5s", 16)] {
-        let load = [work, "ARRIVALS=even", "RATE=4", "DURATION=3s", "PRODUCTS=1"];
+    let stub = Stub::with_purchases(&answer(), |_| Purchase::Slow(4000)).await;
+    for (work, sent) in [("DELAY=", 42), ("DELAY=1s", 50)] {
+        let load = [work, "ARRIVALS=even", "RATE=50", "DURATION=1s", "PRODUCTS=1"];
         let run = k6(&stub.url, "high-load-test.js", &load).await;
-        assert_eq!(run.report["metrics"]["vus_max"]["values"]["max"], vus, "{}", run.text);
+        assert_eq!(run.report["purchases"], sent, "{}", run.text);
     }
 }

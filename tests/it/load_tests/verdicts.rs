@@ -23,24 +23,29 @@ async fn an_iteration_that_throws_fails_the_run() {
         Stub::with_purchases(&response, |_| Purchase::Body("<html>Please log in</html>")).await;
     let run = k6(&login.url, "smoke-test.js", &["LOCKS=safe"]).await.assert_crossed("exceptions");
     run.assert_verdict("FAIL: ").assert_output("threw an exception").assert_output("Please log in");
+    // The stream goes on after it.
+    let load = ["ARRIVALS=even", "RATE=3", "DURATION=1s", "PRODUCTS=1"];
+    let run = k6(&login.url, "high-load-test.js", &load).await.assert_crossed("exceptions");
+    run.assert_verdict("FAIL: 3 iterations threw an exception").assert_output("Please log in");
     response["lost_updates"].take();
     let stub = Stub::start(&response).await;
     k6(&stub.url, "verdict.js", &["PRODUCT=sale"]).await.assert_crossed("exceptions");
 }
 
-/// `guarded` counts exceptions, and `allOf` adds the threshold on them, as each `options` does.
+/// `guarded` and `clients` count exceptions, and `allOf` adds the threshold on them, as each `options` does.
 #[test]
 fn every_scenario_function_is_guarded() {
     let hooks = ["function setup(", "function teardown(", "function handleSummary("];
     let harmless = [&hooks[..], &["const options =", "function nothing() {}"]].concat();
+    let is_guarded = |text: &str| text.contains(" guarded(") || text.contains(".clients(");
     // The others are plain k6, and fail if a phase had no effect.
     for (path, text) in files("load-tests", "js").iter().filter(|it| it.1.contains("./lib/")) {
         for export in text.lines().filter(|line| line.starts_with("export ")) {
             let is_harmless = harmless.iter().any(|it| export.contains(it));
-            assert!(is_harmless || export.contains(" guarded("), "{path}: {export}");
+            assert!(is_harmless || is_guarded(export), "{path}: {export}");
         }
         let has_threshold = text.contains("allOf(") || text.contains(".options({");
-        assert_eq!(text.contains(" guarded("), has_threshold, "{path}");
+        assert_eq!(is_guarded(text), has_threshold, "{path}");
     }
 }
 

@@ -134,6 +134,10 @@ impl Running {
         command.env("K6_NO_USAGE_REPORT", "true");
         // Less garbage collection, which saves CPU time.
         command.env("GOGC", "400");
+        // A busy machine makes k6 late. A test of that passes `LATE_MS=`.
+        if ["high-load", "breakpoint", "spike", "soak"].iter().any(|it| script.starts_with(it)) {
+            command.env("LATE_MS", "60000");
+        }
         command.env("SUMMARY_JSON", folder.path().join("summary.json"));
         command.args(["run", "--quiet", "-e", &format!("BASE_URL={url}")]);
         for argument in arguments {
