@@ -8,7 +8,7 @@ import { sleep } from 'k6';
 import exec from 'k6/execution';
 import { Counter } from 'k6/metrics';
 
-import { isKept, isProductLost, purchase, readTotals, reset } from './lib/client.js';
+import { isKept, isProductLost, purchase, readTotals, reset, tryMetrics } from './lib/client.js';
 import { seconds, wholeNumber } from './lib/config.js';
 import { factsOf, statistic } from './lib/facts.js';
 import { allOf, countPurchase, countVu, everyVu, guarded, internal, ledgerThresholds, reportOnly } from './lib/metrics.js';
@@ -34,6 +34,10 @@ const AGAIN_S = 0.1;
 const gone = internal(new Counter('sales_gone'));
 /** How often a buyer could buy again after a server had been away. */
 const outages = internal(new Counter('outages_survived'));
+/** The failovers that the server detected. A seamless one fails no purchase. */
+const failovers = internal(new Counter('failovers_detected'));
+/** Either of the two. Behind a proxy, and in an SQL database, only the outage shows. */
+const survived = internal(new Counter('failovers_survived'));
 /** 1 if the store lost the product itself, as a primary does that restarts empty. */
 const productsLost = internal(new Counter('products_lost'));
 
@@ -52,16 +56,21 @@ export const options = {
     // This passes even if nobody has asked, but then `vus_done` fails.
     sales_gone: ['count==0'],
     // Without a failover, nothing could have been lost.
-    outages_survived: ['count>0'],
+    failovers_survived: ['count>0'],
   }),
 };
 registerOptions(options);
 
+/** @returns {?number} */
+function failoversSoFar() {
+  return tryMetrics()('locklab_redis_failovers_total');
+}
+
 export function setup() {
-  requireStrategy(LOCK);
+  const { store } = requireStrategy(LOCK);
   const product = uniqueProduct();
   reset([product], STOCK, LOCK);
-  return { product, totals: readTotals([LOCK]) };
+  return { product, totals: readTotals([LOCK]), failoversBefore: store === 'redis' ? failoversSoFar() : null };
 }
 
 /** Buys until the time is over. Returns the ids of the orders, by the keys of their purchases. */
@@ -78,7 +87,7 @@ function buyOn(product) {
     if (receipt.is_product_lost) break;
     if (receipt.outcome === 'sold') {
       orders.set(key, receipt.order_id);
-      if (wasAway) outages.add(1);
+      if (wasAway) [outages, survived].forEach((counter) => counter.add(1));
       wasAway = false;
     } else if (receipt.outcome === 'unavailable') {
       wasAway = true;
@@ -100,7 +109,8 @@ export default guarded(function buyAndAsk({ product }) {
   countVu();
 });
 
-export function teardown({ product }) {
+export function teardown({ product, failoversBefore }) {
+  if (failoversBefore !== null && failoversSoFar() > failoversBefore) [failovers, survived].forEach((counter) => counter.add(1));
   if (isProductLost(product, LOCK)) {
     productsLost.add(1);
     return;
@@ -110,24 +120,26 @@ export function teardown({ product }) {
 
 export function handleSummary(data) {
   const count = (name) => statistic(data.metrics, name, {}, 'count');
-  const facts = { sales_gone: count('sales_gone'), outages_survived: count('outages_survived') };
+  const facts = {
+    sales_gone: count('sales_gone'), outages_survived: count('outages_survived'), failover_detected: count('failovers_detected') > 0,
+  };
   const isLost = count('products_lost') > 0;
   const hadOutage = isLost || factsOf(data.metrics).outcomes.unavailable > 0;
+  const isUntested = !hadOutage && !facts.failover_detected;
   return summaryOfOne(data, {
     experiment: `failover-test: ${counted(VUS, 'client')} for ${DURATION_S} s`,
     lock: LOCK,
     product: data.setup_data?.product,
     facts,
-    passed: () => `no confirmed sale was lost across an outage; ${salesUnderLoadOf(data.metrics)}`,
-    failed: (reasons) => {
-      if (isLost) return `the store lost the product and ${counted(facts.sales_gone, 'confirmed sale')}`;
-      return hadOutage ? reasons : reasons.replace(NO_RECOVERY, 'no purchase met an outage');
-    },
+    passed: () => `no confirmed sale was lost across ${facts.failover_detected ? 'a failover' : 'an outage'}; ` +
+      salesUnderLoadOf(data.metrics),
+    failed: (reasons) => (isLost ? `the store lost the product and ${counted(facts.sales_gone, 'confirmed sale')}` : reasons),
+    inconclusive: (reasons) => isUntested && reasons === NO_RECOVERY && 'the server detected no failover, and no purchase met an outage',
     more: [
       [],
       ['sales lost', facts.sales_gone, 'confirmed to a client, but missing afterwards'],
       ['recoveries', facts.outages_survived, 'times that a client bought again after an outage'],
     ],
-    notes: hadOutage ? [] : ['No purchase found the store unavailable. Run scripts/fail-over during the test.'],
+    notes: isUntested ? ['Run scripts/fail-over during the test.'] : [],
   });
 }

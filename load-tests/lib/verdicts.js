@@ -62,7 +62,7 @@ const REASONS = {
   },
   ttl_violations: (n) => counted(n, 'TTL violation'),
   expiry_tested: () => 'no expiry was put to the test',
-  outages_survived: () => NO_RECOVERY,
+  failovers_survived: () => NO_RECOVERY,
   server_memory_growth_bytes: (bytes) => `memory grew by ${cellOf(bytes / 2 ** 20)} MB`,
   server_open_fds_growth: (n) => `open files grew by ${n}`,
   vus_done: () => 'not every VU finished',

@@ -74,9 +74,22 @@ async fn run_without_a_failover_fails() {
     let server = Server::start(&[]);
     let short = ["VUS=2", "DURATION=1s", "DELAY=100ms", "TTL=60s"];
     let run = k6(&server.url, "failover-test.js", &short).await;
-    let run = run.assert_crossed_only(&["outages_survived"]).assert_output("Run scripts/fail-over");
-    let run = run.assert_verdict("FAIL: no purchase met an outage");
+    let run = run.assert_crossed_only(&["failovers_survived"]).assert_output("Run scripts/fail-over");
+    let run = run.assert_verdict("INCONCLUSIVE: the server detected no failover");
     assert!(run.report["outcomes"]["sold"].as_u64() > Some(0), "{}", run.text);
+}
+
+/// No purchase fails. The stub's count of failovers rises with each request.
+#[tokio::test]
+async fn a_seamless_failover_passes() {
+    let _cpu = reserve(Share::Core).await;
+    let mut response = answer();
+    response["order_id"] = json!("the same");
+    response["strategies"][0]["store"] = json!("redis");
+    response["metrics"] = json!("locklab_redis_failovers_total {request}\n");
+    let stub = Stub::with_purchases(&response, |_| Purchase::Slow(20)).await;
+    let run = k6(&stub.url, "failover-test.js", &["VUS=1", "DURATION=1s"]).await;
+    run.assert_exit_code(0).assert_verdict("PASS: no confirmed sale was lost across a failover");
 }
 
 /// The worst failover: the new primary is empty.
