@@ -3,6 +3,7 @@
 
 import { UNIT_US, addNote, duration, isSet, markIneffective, oneOf, restrict, text, wholeNumber } from './config.js';
 import { STANDARD, isAdded } from './strategies.js';
+import { unsupportedProblem } from './variable-names.js';
 
 /** What a loser may do (`retry=`). */
 export const RETRY_POLICIES = [
@@ -140,13 +141,22 @@ export function allSettings() {
 }
 
 /**
+ * Throws if a variable asks for something that these purchases lack. A pass would seem to vouch for it.
+ * @param {object} members The members of a purchase's request.
+ */
+export function requireAllSettings(members) {
+  if (isSet('MISTAKE') && !members.mistake) throw new Error('only oversell-test.js makes a MISTAKE: run that script, or unset MISTAKE');
+  const problem = unsupportedProblem(__ENV, members);
+  if (problem) throw new Error(problem);
+}
+
+/**
  * What is bought over and over: the members of the request, where undefined ones are not sent and
  * `{product}` stands for the product. Its tags are those of all its samples. A summary states the
  * settings of the orders that init code or `handleSummary` makes.
  */
 export function makeOrder(members, tags = {}) {
-  // A pass would seem to vouch for a mistake that no purchase made.
-  if (isSet('MISTAKE') && !members.mistake) throw new Error('only oversell-test.js makes a MISTAKE: run that script, or unset MISTAKE');
+  requireAllSettings(members);
   recordSettings(members);
   // Serialised once, since that would cost the load generator a tenth of its speed.
   const body = JSON.stringify({ product_id: members.items ? undefined : '{product}', ...members });

@@ -6,7 +6,7 @@ import { purchaseParams, readTotals, receiptOf } from './client.js';
 import { LINK_URL, PRODUCT, isSet, listsOnly, oneOf, restrict, text } from './config.js';
 import { factsOf, statistic, thresholdsOf } from './facts.js';
 import { abort, allOf, countPurchase, everyVu, internal, reportOnly } from './metrics.js';
-import { allSettings, makeOrder, millisecondsOf, readParameters, readRetry } from './parameters.js';
+import { allSettings, makeOrder, millisecondsOf, readParameters, readRetry, requireAllSettings } from './parameters.js';
 import {
   closeProducts, countCollision, forThisMachine, missedRaceThresholds, openProducts, ownStock, productNotes,
   raceThresholds, requireCommonProduct,
@@ -73,6 +73,7 @@ export class Race {
     const delay = this.lock === 'none' ? RACE_WORK : MISTAKES[this.mistake]?.delay;
     const parameters = readParameters({ delay, ...backoff, ...purchase }, { locks: [this.lock], policies: [this.retry] });
     this.purchase = { ...purchase, ...(this.mistake && { mistake: this.mistake }), ...parameters };
+    requireAllSettings(this.purchase);
   }
 
   /**

@@ -3,7 +3,7 @@
 
 import exec from 'k6/execution';
 
-import { listStrategies } from './client.js';
+import { listStrategies, tryAddedLatency, tryMetrics } from './client.js';
 import { list, listsOnly, markUnused, misnamedProblem, restrict, someOf, word } from './config.js';
 import { abort } from './metrics.js';
 import { requireOwnOptions } from './run.js';
@@ -67,6 +67,14 @@ export function isAdded(name) {
   return !KNOWN.includes(name);
 }
 
+/** LATENCY and SERVERS are variables of `make run`. Ends the run if one is set, but the server was started without it. */
+function requireServerSettings() {
+  const { LATENCY: latency = '', SERVERS: servers } = __ENV;
+  const lacking = (/[1-9][\d.]* ?[uµm]?s\b/.test(latency) && tryAddedLatency().length === 0 && `LATENCY=${latency}`) ||
+    (servers > 1 && !(tryMetrics()('locklab_server_up') > 1) && `SERVERS=${servers}`);
+  if (lacking) abort(`${lacking} is a setting of the server, which runs without it: start it with \`make run ${lacking}\`, or unset it`);
+}
+
 /** @returns {object[]} The server's strategies. Throws if LOCKS has a name that is no strategy at all. */
 function offeredStrategies() {
   const offered = listStrategies();
@@ -77,6 +85,7 @@ function offeredStrategies() {
   restrict('LOCK', listsOnly(names));
   restrict('LOCKS', listsOnly(names));
   if (misnamedProblem()) throw new Error(misnamedProblem());
+  requireServerSettings();
   return offered;
 }
 

@@ -27,6 +27,20 @@ const OTHER_NAMES = {
 };
 
 /**
+ * Those without a variable that would change the result. A value that does not match is another program's. `member` is
+ * the member of a purchase that a copy of a script may fill from it.
+ * @type {Record<string, {pattern: RegExp, member?: string, instead: string}>}
+ */
+const UNSUPPORTED = {
+  FAULT: { pattern: /@/, member: 'fault', instead: 'Add `fault` to `purchase` in a copy of the script' },
+  ITEMS: { pattern: /^\s*\[|^([2-9]|\d\d+)$/, member: 'items', instead: 'For carts, run deadlock-test.js' },
+  ITERATIONS: { pattern: /^\d+$/, instead: 'Pass k6\'s flag --iterations' },
+  P50: { pattern: /^\d+(ms)?$/, instead: 'Set P95_MS or P99_MS' },
+  QUANTITY: { pattern: /^([2-9]|\d\d+)$/, member: 'quantity', instead: 'Add `quantity` to `purchase` in a copy of the script' },
+  WAITER_LIMIT: { pattern: /^(\d+|off)$/i, instead: 'Start the server with --waiter-limit' },
+};
+
+/**
  * The variables of other scripts, each with those that have its meaning in a script that does not use it.
  * @type {Record<string, string[]>}
  */
@@ -56,6 +70,21 @@ function isTypo(typed, name) {
   const restMatches = (skipTyped, skipName) => typed.slice(at + skipTyped) === name.slice(at + skipName);
   const isSwap = typed[at] === name[at + 1] && typed[at + 1] === name[at] && restMatches(2, 2);
   return restMatches(1, 0) || restMatches(0, 1) || restMatches(1, 1) || isSwap;
+}
+
+/**
+ * @param {Record<string, string>} environment
+ * @param {Record<string, unknown>} members Those of a purchase's request.
+ * @returns {string | undefined} The setting that this purchase would silently lack.
+ */
+export function unsupportedProblem(environment, members) {
+  for (const [setting, { pattern, member, instead }] of Object.entries(UNSUPPORTED)) {
+    const name = Object.keys(environment).find((it) => stem(it) === stem(setting) && !UNRELATED.includes(it));
+    const value = environment[name] ?? '';
+    const isSent = [String(members[member]), JSON.stringify(members[member])].includes(value);
+    if (pattern.test(value) && !isSent) return `this script does not read ${name}. ${instead}, or unset ${name}`;
+  }
+  return undefined;
 }
 
 /**

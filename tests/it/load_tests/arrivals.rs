@@ -94,6 +94,24 @@ async fn a_given_latency_limit_replaces_the_defaults() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_given_latency_limit_needs_the_samples_of_its_percentile() {
+    let _cpu = reserve(Share::Core).await;
+    let stub = Stub::start(&answer()).await;
+    let run = async |purchases: &str, limit: &str| {
+        k6(&stub.url, "high-load-test.js", &["--vus=1", purchases, limit, "PRODUCTS=1"]).await
+    };
+    let few =
+        run("--iterations=99", "P99_MS=50000").await.assert_crossed_only(&["latency_samples"]);
+    few.assert_verdict("INCONCLUSIVE: ").assert_output("needs 100 purchases, but only 99");
+    run("--iterations=100", "P99_MS=50000").await.assert_exit_code(0);
+    run("--iterations=20", "P95_MS=50000").await.assert_exit_code(0);
+    let spike = ["RATE=1", "SPIKE_RATE=2", "DURATION=1s", "PRODUCTS=1", "P95_MS=50000"];
+    k6(&stub.url, "spike-test.js", &spike).await.assert_crossed("latency_samples{phase:before}");
+}
+
+#[tokio::test]
 async fn poisson_arrivals_reject_the_load_flags() {
     let _cpu = reserve(Share::Core).await;
     let stub = Stub::start(&answer()).await;

@@ -74,7 +74,8 @@ async fn run_without_a_failover_fails() {
     let server = Server::start(&[]);
     let short = ["VUS=2", "DURATION=1s", "DELAY=100ms", "TTL=60s"];
     let run = k6(&server.url, "failover-test.js", &short).await;
-    let run = run.assert_crossed_only(&["failovers_survived"]).assert_output("Run scripts/fail-over");
+    let run =
+        run.assert_crossed_only(&["failovers_survived"]).assert_output("Run scripts/fail-over");
     let run = run.assert_verdict("INCONCLUSIVE: the server detected no failover");
     assert!(run.report["outcomes"]["sold"].as_u64() > Some(0), "{}", run.text);
 }

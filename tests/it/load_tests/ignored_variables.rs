@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use super::stub_servers::Stub;
 use crate::support::{
     cpu_budget::{Share, reserve},
-    k6::{SCRIPT_EXCEPTION, answer, k6},
+    k6::{ABORTED, SCRIPT_EXCEPTION, answer, k6},
     locklab_server::Server,
 };
 
@@ -26,7 +26,7 @@ async fn smoke(server: &Server, variables: &str) -> (String, Value) {
 #[tokio::test]
 async fn variables_of_other_programs_are_named() {
     let server = Server::start(&[]);
-    let strays = "WORK=/scratch LATENCY=2ms P99=5 MINSOLD=9% POLICY=strict STRATEGY=none";
+    let strays = "WORK=/scratch LATENCY=low P99=5 MINSOLD=9% POLICY=strict STRATEGY=none";
     let shell = "BASH=/bin/bash DATE=today HOME=/tmp LANG=C PORT=1 USER=ann";
     let (notes, _) = smoke(&server, &format!("LOCK=Safe {strays} {shell}")).await;
     let ignored = "LATENCY, MINSOLD, P99, POLICY, STRATEGY, WORK.";
@@ -65,6 +65,29 @@ async fn a_setting_under_the_wrong_name_stops_the_run() {
     // The value is no strategy, it is the default, or k6's flag gives the setting.
     let harmless = ["STRATEGY=rolling", "LOCKS=safe", "CONCURRENCY=4", "--vus=2"];
     k6(&stub.url, "oversell-test.js", &harmless).await.assert_exit_code(0);
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_setting_that_no_script_has_stops_the_run() {
+    let _cpu = reserve(Share::Core).await;
+    let stub = Stub::start(&answer()).await;
+    for (script, variable, code, advice) in [
+        ("oversell-test.js", "FAULT=pause:2s@before-write", SCRIPT_EXCEPTION, "Add `fault` to"),
+        ("deadlock-test.js", "fault=pause:2s@before-write", SCRIPT_EXCEPTION, "or unset fault"),
+        ("high-load-test.js", "QUANTITY=2", SCRIPT_EXCEPTION, "Add `quantity` to"),
+        ("oversell-test.js", "ITERATIONS=100", SCRIPT_EXCEPTION, "flag --iterations"),
+        ("oversell-test.js", "LATENCY=2ms", ABORTED, "`make run LATENCY=2ms`"),
+        ("smoke-test.js", "SERVERS=3", ABORTED, "`make run SERVERS=3`"),
+    ] {
+        k6(&stub.url, script, &[variable]).await.assert_exit_code(code).assert_output(advice);
+    }
+    assert!(stub.purchases().is_empty());
+    let harmless = ["QUANTITY=1", "FAULT=none", "SERVERS=1", "LATENCY=0", "--vus=2"];
+    k6(&stub.url, "oversell-test.js", &harmless).await.assert_exit_code(0);
+    let distant = Server::start(&["--latency=2ms"]);
+    k6(&distant.url, "smoke-test.js", &["LOCK=safe", "LATENCY=2ms"]).await.assert_exit_code(0);
 }
 
 #[tokio::test]
