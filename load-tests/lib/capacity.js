@@ -72,6 +72,34 @@ export class Throughput {
   }
 }
 
+/** When a limited stock ran out. Later responses are quick rejections, which are no throughput. */
+class SellOut {
+  lastSale = internal(new Gauge('last_sale_seconds'));
+  /** The responses up to the latest sale of each VU. */
+  responses = internal(new Counter('responses_until_sold_out'));
+  uncounted = 0;
+
+  /** @param {boolean} mayBeLastSale Of the response that has just arrived. */
+  count(mayBeLastSale) {
+    this.uncounted += 1;
+    if (!mayBeLastSale) return;
+    this.lastSale.add(elapsed());
+    this.responses.add(this.uncounted);
+    this.uncounted = 0;
+  }
+
+  /**
+   * @param {object} metrics
+   * @returns {?{afterS: number, responses: number}} Null unless the ledgers show that every product sold out.
+   */
+  of(metrics) {
+    const { ledger } = factsOf(metrics);
+    const afterS = statistic(metrics, this.lastSale.name, {}, 'max');
+    if (afterS === null || !ledger || ledger.sold < ledger.initial) return null;
+    return { afterS, responses: statistic(metrics, this.responses.name, {}, 'count') };
+  }
+}
+
 /** @returns {?object} The load that k6's flags have set, if any. */
 function closedLoop() {
   const load = flagLoad();
@@ -87,6 +115,7 @@ export class ConstantLoad extends Shop {
     this.durationS = durationS;
     this.responses = new Throughput('responses');
     this.sales = new Throughput('sales');
+    this.sellOut = new SellOut();
   }
 
   /**
@@ -127,7 +156,10 @@ export class ConstantLoad extends Shop {
    */
   count(sale, product, response) {
     const receipt = receiptOf(response);
-    if (isDecided(receipt.outcome)) this.responses.count(sale.plan);
+    if (isDecided(receipt.outcome)) {
+      this.responses.count(sale.plan);
+      this.sellOut.count(receipt.outcome === 'sold' && this.mayBeSoldOut(sale));
+    }
     if (receipt.outcome === 'sold') this.sales.count(sale.plan);
     return this.countReceipt(sale, product, receipt);
   }
@@ -142,11 +174,17 @@ export class ConstantLoad extends Shop {
     const plan = this.planOf(load);
     // The run may have been stopped.
     plan.plannedS = Math.min(plan.plannedS, data.state.testRunDurationMs / 1000);
-    const perSecond = (throughput, responses) => Math.round(10 * throughput.perSecond(data.metrics, responses, plan)) / 10;
+    const sellOut = this.sellOut.of(data.metrics);
+    // The first client comes at once, so a few units could seem to sell faster than clients arrive.
+    const saleS = sellOut && Math.max(sellOut.afterS, load ? 0.001 : sellOut.responses / this.rate);
+    const perSecond = (throughput, responses) => (
+      Math.round(10 * (sellOut ? responses / saleS : throughput.perSecond(data.metrics, responses, plan))) / 10
+    );
     const soldRate = perSecond(this.sales, outcomes.sold);
-    const rate = Math.max(soldRate, perSecond(this.responses, decided));
+    const rate = Math.max(soldRate, perSecond(this.responses, sellOut?.responses ?? decided));
+    const until = sellOut ? ` until sold out after ${cellOf(sellOut.afterS)} s` : '';
     const percentiles = ['p50', 'p95', 'p99'].map((it) => `${it} ${cellOf(latency && ms(latency[it], ' ms'))}`);
-    const reached = `${rate} purchases/s${soldRate < rate ? ` (${soldRate}/s sold)` : ''}, ${percentiles.join(', ')}`;
+    const reached = `${rate} purchases/s${soldRate < rate ? ` (${soldRate}/s sold)` : ''}${until}, ${percentiles.join(', ')}`;
     const offered = load ? `${loadText(load)} in a closed loop` : `${this.rate} purchases/s for ${this.durationS} s`;
     const loopNotes = load ? ['A closed loop slows down with the server, which hides tail latency. ' +
       'For a constant arrival rate, use -e RATE=… -e DURATION=… instead of k6\'s flags.'] : [];
@@ -154,8 +192,8 @@ export class ConstantLoad extends Shop {
     return summaryOfOne(data, {
       experiment: `high-load-test: ${offered}, ${this.about}`,
       ...this.results(data, Math.max(plan.plannedS, this.responses.lastS(data.metrics)), loopNotes),
-      facts: { reached_rate: rate, sold_rate: soldRate },
-      more: [[], ['throughput', `${rate}/s`, `${ofOffered}${soldRate}/s sold`]],
+      facts: { reached_rate: rate, sold_rate: soldRate, sold_out_after_ms: sellOut && Math.round(1000 * sellOut.afterS) },
+      more: [[], ['throughput', `${rate}/s`, `${ofOffered}${soldRate}/s sold${until}`]],
       passed: () => `${reached}; ${salesUnderLoadOf(data.metrics)}`,
       failed: (reasons) => `${reasons}; reached ${reached}`,
     });

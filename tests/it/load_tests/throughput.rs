@@ -5,6 +5,7 @@ use std::fs;
 use crate::support::{
     cpu_budget::{Share, reserve},
     k6::k6,
+    locklab_server::Server,
     repository::ROOT,
 };
 
@@ -31,6 +32,26 @@ async fn throughput(time: &str, work_s: f64) -> f64 {
     fs::write(&path, script).unwrap();
     let run = k6("http://127.0.0.1:1", path.to_str().unwrap(), &[]).await;
     run.assert_exit_code(0).report.as_f64().unwrap()
+}
+
+/// The fifth client is due after 0.8 s. Another 15 find the product sold out.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_sale_is_measured_until_it_sells_out() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&[]);
+    let load =
+        ["ARRIVALS=even", "RATE=5", "DURATION=4s", "PRODUCTS=1", "LOCK=atomic", "P99_MS=60000"];
+    let run =
+        async |stock| k6(&server.url, "high-load-test.js", &[&load[..], &[stock]].concat()).await;
+    let (short, ample) = tokio::join!(run("STOCK=5"), run("STOCK=21"));
+    let short = short.assert_exit_code(0).assert_output(" until sold out after ");
+    let after_ms = short.report["sold_out_after_ms"].as_f64().unwrap();
+    assert!(after_ms >= 800.0, "{}", short.text);
+    let expected = 5000.0 / after_ms.max(1000.0);
+    assert!((short.report["sold_rate"].as_f64().unwrap() - expected).abs() < 0.1, "{}", short.text);
+    assert!(ample.assert_exit_code(0).report["sold_out_after_ms"].is_null());
 }
 
 #[tokio::test]
