@@ -135,6 +135,10 @@ enum Protect {
     Job,
     /// At most N at once
     NAtOnce,
+    /// A cache entry that is slow to rebuild
+    Cache,
+    /// A payout or refund that must happen once
+    Payout,
 }
 
 #[derive(Debug, Clone, Copy, ValueEnum)]

@@ -4,7 +4,7 @@ use serde::Serialize;
 use tokio::time::Duration;
 
 use super::{
-    case::{Case, flag_value},
+    case::{Case, Task, flag_value},
     questions::Pattern,
     snippets::{self, Snippet},
     workload::{longest_wait, serial_limit},
@@ -27,6 +27,8 @@ const RUN_ID: &str = "Use the job's name and scheduled time. In a Kubernetes Cro
     exactly one run.";
 
 const HARMLESS_JOBS: &str = "run-once.md#harmless-duplicates";
+
+const CACHE_STAMPEDE: &str = "choosing.md#cache-stampede";
 
 const BOOKING_DEMO: &str = "`locklab anomaly double-booking` shows the race and its fixes.";
 
@@ -158,6 +160,11 @@ const EXPIRED_PERMIT: Risk = (
      once.",
     "concurrency-limits.md#failure-modes",
 );
+const SLOW_REBUILD: Risk = (
+    "If a rebuild outlasts the lock's TTL, a second one starts. The slower rebuild can then \
+     overwrite a newer value, which stays until the entry expires.",
+    CACHE_STAMPEDE,
+);
 const PERMITS_PER_PROCESS: Risk = (
     "Each process gets its own N permits. Even one server runs several processes if it uses \
      PHP-FPM, gunicorn workers or rolling deploys.",
@@ -175,7 +182,8 @@ impl Advice {
         let writes_rows = advice.language == "sql";
         Self {
             measured_as: advice.strategy.filter(|_| is_plain_sale),
-            run_id: (case.is_job() && case.holders.is_none()).then_some(RUN_ID),
+            run_id: (case.is_job() && case.task == Task::Job && case.holders.is_none())
+                .then_some(RUN_ID),
             app_check: writes_rows.then_some(APP_CHECK),
             is_check_then_write: writes_rows && !case.is_job(),
             ..advice
@@ -251,6 +259,17 @@ impl Advice {
             ),
             Pattern::RedisSemaphore => with_permits(redis_semaphore(case), case),
             Pattern::LocalSemaphore => with_permits(local_semaphore(), case),
+            Pattern::CacheRebuild => cache_rebuild(case),
+            Pattern::Payout => advice(
+                "A lock is not enough: record the payout, then send it from an outbox",
+                "A bank's API cannot tell that your lock has expired, and a process can crash just \
+                 after its call. Take the payout's ID from what it pays for, such as an invoice, \
+                 so that every retry has the same ID.",
+                None,
+                snippets::PAYOUT,
+                NO_IDEMPOTENCY,
+                "run-once.md",
+            ),
         }
     }
 
@@ -479,6 +498,34 @@ fn consensus_lock(case: &Case) -> Advice {
     )
 }
 
+/// A TTL that outlasts the worst case, and a sentence about it if it is not the user's.
+fn sufficient_ttl(case: &Case, work: &str) -> (Duration, Option<String>) {
+    if case.worst < case.ttl {
+        return (case.ttl, None);
+    }
+    let ttl = case.worst.saturating_mul(2);
+    let [worst, raised] = [case.worst, ttl].map(flag_value);
+    (ttl, Some(format!("A {work} can take {worst}, so the TTL in the code is raised to {raised}.")))
+}
+
+fn cache_rebuild(case: &Case) -> Advice {
+    let advice = advice(
+        "A lock on a single Redis is enough: let one request rebuild the entry",
+        "When a popular entry expires, all its readers rebuild it at once: a cache stampede. A \
+         duplicate rebuild only wastes work, so the lock needs no fencing token.",
+        Some(StrategyId::Safe),
+        snippets::CACHE_REBUILD,
+        SLOW_REBUILD,
+        CACHE_STAMPEDE,
+    );
+    let (ttl, limit) = sufficient_ttl(case, "rebuild");
+    let note = (!case.has(Backend::Redis)).then_some(
+        "This code needs Redis, which `--backend` does not list. Any other lock works too.",
+    );
+    let code = advice.code.replace("{ttl}", &ttl.as_secs_f64().ceil().to_string());
+    Advice { code, limit, note, ..advice }
+}
+
 fn with_permits(advice: Advice, case: &Case) -> Advice {
     let code = advice.code.replace("{holders}", &case.holders.unwrap_or(1).to_string());
     Advice { code, ..advice }
@@ -494,11 +541,7 @@ fn redis_semaphore(case: &Case) -> Advice {
         EXPIRED_PERMIT,
         "concurrency-limits.md",
     );
-    let ttl = if case.worst < case.ttl { case.ttl } else { case.worst.saturating_mul(2) };
-    let limit = (ttl != case.ttl).then(|| {
-        let [worst, ttl] = [case.worst, ttl].map(flag_value);
-        format!("A call can take {worst}, so the TTL in the code is raised to {ttl}.")
-    });
+    let (ttl, limit) = sufficient_ttl(case, "call");
     let note = if case.has(Backend::Redis) {
         "`locklab check --example python --holders 3` prints a complete, tested semaphore. So do \
          `php`, `node` and `sh`."

@@ -44,7 +44,12 @@ pub fn with_assumptions(decision: Decision, given: &[Setting], workload: &Worklo
 /// What a default means, and the flag that changes it. `None` for settings that have no default.
 fn sentence(setting: Setting, flag: &str, case: &Case) -> Option<String> {
     let text = match setting {
-        Setting::Change(_) | Setting::LocalWork | Setting::Holders | Setting::Booking => {
+        Setting::Change(_)
+        | Setting::LocalWork
+        | Setting::Holders
+        | Setting::Booking
+        | Setting::Cache
+        | Setting::Payout => {
             return None;
         }
         Setting::Have(Backend::Postgres) => "You run PostgreSQL",

@@ -21,6 +21,8 @@ pub struct Case {
     pub double_sale: DoubleSale,
     pub processes: ProcessCount,
     pub change: Change,
+    /// What the code does, if it changes something [outside](Change::Outside).
+    pub task: Task,
     pub work_when: WorkWhen,
     /// Whether the work between the read and the write makes no network calls.
     pub local_work: bool,
@@ -47,6 +49,15 @@ pub enum Change {
     Outside,
 }
 
+/// A kind of work that no strategy's data store protects.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Task {
+    Job,
+    Cache,
+    Payout,
+}
+
 /// When the work runs.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
@@ -70,6 +81,7 @@ impl Default for Case {
             double_sale: DoubleSale::Forbidden,
             processes: ProcessCount::Many,
             change: Change::Row,
+            task: Task::Job,
             work_when: WorkWhen::default(),
             local_work: false,
             target: Target::default(),
@@ -159,6 +171,8 @@ pub enum Setting {
     /// Its value is a [figure](super::workload::Figure).
     Holders,
     Booking,
+    Cache,
+    Payout,
     Conflict(Conflict),
 }
 
@@ -179,6 +193,15 @@ impl Setting {
             Self::Failover(failover) => case.failover = failover,
             Self::Holders => (case.change, case.holders) = (Change::Outside, Some(HOLDERS_DEFAULT)),
             Self::Booking => case.is_booking = true,
+            Self::Cache => {
+                case.change = Change::Outside;
+                case.task = Task::Cache;
+                case.double_sale = DoubleSale::Annoying;
+            }
+            Self::Payout => {
+                case.change = Change::Outside;
+                case.task = Task::Payout;
+            }
             Self::Conflict(conflict) => case.conflict = conflict,
         }
     }

@@ -2,7 +2,7 @@
 //! `docs/choosing.md` has the same questions and answers.
 
 use super::{
-    case::{Case, Change, Setting, WorkWhen},
+    case::{Case, Change, Setting, Task, WorkWhen},
     workload::Figure,
 };
 use locklab_cli::{Conflict, DoubleSale, Failover, ProcessCount, Target};
@@ -69,6 +69,8 @@ pub enum Pattern {
     Mutex,
     RedisSemaphore,
     LocalSemaphore,
+    CacheRebuild,
+    Payout,
 }
 
 impl Pattern {
@@ -78,7 +80,7 @@ impl Pattern {
             Self::ReadModifyWrite | Self::Reservation | Self::SaleWithOutbox => {
                 &[Figure::Work, Figure::Buyers]
             }
-            Self::RedisLock => &[Figure::Worst],
+            Self::RedisLock | Self::CacheRebuild => &[Figure::Worst],
             Self::RedisSemaphore => &[Figure::Holders, Figure::Worst],
             Self::LocalSemaphore => &[Figure::Holders],
             _ => &[],
@@ -150,10 +152,24 @@ pub static RESOURCE: Question = Question {
         ),
         answer("limit", "At most N at once", &[Setting::Holders], Next::Ask(&CALLERS))
             .with_flag_value("n-at-once"),
+        answer(
+            "cache",
+            "A cache entry that is slow to rebuild",
+            &[Setting::Cache],
+            Next::Use(Pattern::CacheRebuild),
+        ),
+        answer(
+            "payout",
+            "A payout or refund that must happen once",
+            &[Setting::Payout],
+            Next::Use(Pattern::Payout),
+        ),
     ],
     implied: |case| match case.store() {
         _ if case.holders.is_some() => "limit",
         _ if case.is_booking => "booking",
+        _ if case.task == Task::Cache => "cache",
+        _ if case.task == Task::Payout => "payout",
         _ if case.is_job() => "job",
         Store::Postgres => "postgres",
         Store::MySql => "mysql",

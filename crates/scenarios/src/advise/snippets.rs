@@ -264,3 +264,30 @@ permits = threading.BoundedSemaphore({holders})  # create it once, at startup
 with permits:
     call()",
 );
+
+/// `{ttl}` stands for the TTL in seconds.
+pub const CACHE_REBUILD: Snippet = (
+    "python",
+    "\
+value = client.get(key)  # redis-py
+if value is None:
+    with client.lock(f\"lock:{key}\", timeout={ttl},
+                     raise_on_release_error=False):
+        value = client.get(key)  # the previous holder may have rebuilt it
+        if value is None:
+            value = rebuild()
+            client.set(key, value, ex=300)",
+);
+
+pub const PAYOUT: Snippet = (
+    "sql",
+    "\
+BEGIN;
+INSERT INTO outbox (id, payload)
+VALUES (:payout, :payload);  -- duplicate key: ROLLBACK, already recorded
+UPDATE account SET balance = balance - :amount
+WHERE id = :account AND balance >= :amount;  -- no row: ROLLBACK
+COMMIT;
+-- A worker calls the API, with :payout as the idempotency key. Then:
+UPDATE outbox SET sent = TRUE WHERE id = :payout AND NOT sent;",
+);

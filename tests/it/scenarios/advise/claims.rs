@@ -49,7 +49,9 @@ async fn advice_on_stock_and_bookings_in_sql_links_to_the_transactions_guide() {
     let server = Server::start(&[]);
     for decision in cases::all() {
         let path = cases::path(&decision);
-        let expected = decision.advice.language == "sql" && !path.contains("stock=job");
+        let expected = decision.advice.language == "sql"
+            && !path.contains("stock=job")
+            && !path.contains("stock=payout");
         let html = server.get(&path).await.text;
         let link = "href=\"/docs/transactions.md\">A transaction is not a lock";
         assert_eq!(html.contains(link), expected, "{path}");

@@ -120,3 +120,32 @@ async fn advisory_lock_skips_a_finished_run() {
         assert_eq!(database.count("job_run").await, 2);
     }
 }
+
+/// Every reader misses the cache before the first rebuild ends.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn cache_entry_is_rebuilt_once() {
+    const SCRIPT: &str = "\
+import concurrent.futures, redis, sys, threading
+missed, seen = threading.Barrier(4), threading.local()
+class Client(redis.Redis):
+    def get(self, key):
+        value = super().get(key)
+        if not hasattr(seen, 'miss'):
+            seen.miss = missed.wait()
+        return value
+client = Client.from_url(sys.argv[1])
+def read(_):
+    names = dict(client=client, key='page', rebuild=lambda: client.incr('rebuilds'))
+    exec(sys.argv[2], names)
+    return int(names['value'])
+print(list(concurrent.futures.ThreadPoolExecutor(4).map(read, range(4))))";
+    let redis = Redis::start().await;
+    let code = cases::decide("stock=cache&worst=1m").advice.code;
+    assert!(code.contains("timeout=120"), "{code}");
+    let mut python = Command::new(root().join(".venv/bin/python"));
+    python.args(["-c", SCRIPT, &redis.url(), &code]).kill_on_drop(true);
+    let output = python.output().await.unwrap();
+    assert_eq!(text(&output.stdout), "[1, 1, 1, 1]\n", "{}", text(&output.stderr));
+}

@@ -11,6 +11,8 @@ use locklab_scenarios::decision::Decision;
 
 const TABLES: &str = "CREATE TABLE item (id VARCHAR(9) PRIMARY KEY, stock INT, fence INT);\n\
                       INSERT INTO item VALUES ('i', 0, 0);\n\
+                      CREATE TABLE account (id VARCHAR(9) PRIMARY KEY, balance INT);\n\
+                      INSERT INTO account VALUES ('a', 100);\n\
                       INSERT INTO stock VALUES ('p', 0);";
 
 #[tokio::test]
@@ -42,7 +44,15 @@ async fn sql_admits_one_of_several_clients() {
                 let clients = sessions.iter_mut().enumerate().map(async |(client, session)| {
                     let run = case.to_string();
                     let id = format!("{case}:{client}");
-                    let values = [("product", "p"), ("run", &run), ("id", &id), ("payload", "")];
+                    let values = [
+                        ("product", "p"),
+                        ("run", &run),
+                        ("id", &id),
+                        ("payload", ""),
+                        ("payout", &run),
+                        ("account", "a"),
+                        ("amount", "10"),
+                    ];
                     session.run(&statements(code, &values)).await
                 });
                 let admitted = join_all(clients).await;
@@ -51,6 +61,7 @@ async fn sql_admits_one_of_several_clients() {
                 assert_eq!(sold_out == 1, code.contains("stock"), "{code}");
             }
         }
+        assert_eq!(database.count("account WHERE balance = 90").await, 1, "one payout is debited");
     }
 }
 

@@ -53,6 +53,10 @@ async fn advice_uses_the_given_figures() {
         ("stock=limit&holders=8&processes=one", "BoundedSemaphore(8)"),
         ("stock=limit&holders=1", "Invalid value: expected a whole number from 2"),
         ("stock=limit&worst=10s", "the TTL in the code is raised to 20s"),
+        (
+            "stock=cache&worst=10s",
+            "A rebuild can take 10s, so the TTL in the code is raised to 20s",
+        ),
         ("stock=limit", "locklab check --holders 3 -- php worker.php"),
     ] {
         let page = page(&server, query).await;
