@@ -108,7 +108,9 @@ async fn search_works_without_javascript() {
         assert_eq!(between(&page, "<li><a href=\"../docs/", "\"")[0], best);
         assert!(page.contains("<mark>"), "{query}");
     }
-    assert!(search("lease+xyzzy").await.contains("No results"), "every word must match");
+    assert!(search("xyzzy").await.contains("No results"));
+    assert!(search("lease+xyzzy").await.contains("None has all your words"));
+    assert!(!search("lease+expiry").await.contains("None has all your words"));
     assert!(search("+").await.contains("<h1>Documentation</h1>"));
     // A query stays text, and is not rewritten like a link.
     assert!(search("/purchase").await.contains("value=\"/purchase\""));
@@ -148,6 +150,47 @@ async fn search_finds_the_guide_to_a_problem() {
         assert_eq!(found.first(), Some(&guide), "{query}: {found:?}");
         assert!(page.contains("<mark>"), "{query}");
     }
+}
+
+/// A newcomer types whole questions, with other forms of the manual's words.
+#[tokio::test]
+async fn search_answers_questions() {
+    let server = Server::start(&[]);
+    let mut misses = Vec::new();
+    for (question, answer) in [
+        ("What is p99?", "glossary.md#p50"),
+        ("redis down", "alerts.md#backenddown"),
+        ("What happens when Redis goes down?", "alerts.md#backenddown"),
+        ("postgres is down", "alerts.md#backenddown"),
+        ("What is a TTL?", "glossary.md#ttl-time"),
+        ("what is a distributed lock", "glossary.md#distributed-lock"),
+        ("What is a fencing token?", "fencing.md"),
+        ("What is a race condition?", "how-locks-fail.md#race-condition"),
+        ("What is jitter?", "http.md#retry-policies"),
+        ("Which lock should I use?", "choosing.md"),
+        ("Which lock is fastest?", "benchmarks.md"),
+        ("How do I choose a TTL?", "choosing.md#choosing-a-ttl"),
+        ("optimistic vs pessimistic locking", "choosing.md"),
+        ("cache stampede", "choosing.md#cache-stampede"),
+        ("Why is my load test slow?", "bottlenecks.md"),
+        ("getting started", "watching.md"),
+        ("change the port", "running.md"),
+        ("How do I run it in Docker?", "running.md#containers"),
+        ("How do I connect to my own Redis?", "servers.md"),
+        ("How do I reset the stock?", "http.md"),
+        ("Is Redlock safe?", "how-locks-fail.md#failover-and-redlock"),
+        ("How do I avoid deadlocks?", "how-locks-fail.md#deadlock"),
+        ("my cron job runs twice", "run-once.md"),
+        ("How do I see the Grafana dashboards?", "metrics.md#grafana-dashboards"),
+    ] {
+        let query = question.replace(' ', "+").replace('?', "%3F");
+        let page = html(&server, &format!("/docs/?q={query}")).await;
+        let found = between(&page, "<li><a href=\"../docs/", "\"");
+        if !found.iter().take(2).any(|link| link.starts_with(answer)) {
+            misses.push(format!("{question} {found:?}"));
+        }
+    }
+    assert!(misses.is_empty(), "{misses:#?}");
 }
 
 #[tokio::test]

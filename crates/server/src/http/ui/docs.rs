@@ -3,6 +3,7 @@
 mod benchmarks;
 mod markdown;
 mod search;
+mod terms;
 
 use std::sync::OnceLock;
 
