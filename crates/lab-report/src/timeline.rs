@@ -145,6 +145,7 @@ pub fn from_history(
         title: title.to_owned(),
         from_ns,
         until_ns,
+        origin_ns: history.first().and_then(|record| traces.origin_ns(&record.clock)),
         legend: shades.into_iter().filter(|(shade, _)| visible.contains(shade)).collect(),
         letters: LETTERS
             .into_iter()

@@ -85,7 +85,7 @@ pub fn moments(timeline: &Timeline) -> Html {
             ol tabindex="0" aria-label="Events" {
                 @for (after_ns, what) in timeline.moments() {
                     li data-after-ns=(after_ns) {
-                        span.number { (format!("{:.3} ms", after_ns as f64 / 1e6)) } " "
+                        span.number { (timeline.log_time(after_ns)) } " "
                         span { (what) }
                     }
                 }

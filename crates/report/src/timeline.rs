@@ -48,6 +48,10 @@ pub struct Timeline {
     pub from_ns: u64,
     /// When the picture ends, in nanoseconds by the machine's clock.
     pub until_ns: u64,
+    /// The instant from which the event log counts, if that is not the start of the picture. An
+    /// audit's findings count from there too.
+    #[serde(skip)]
+    pub origin_ns: Option<u64>,
     /// The shades, the darkest first, and what each means.
     pub legend: Vec<(Shade, Meaning)>,
     /// The letters of marks, and what each means.

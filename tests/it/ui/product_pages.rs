@@ -2,7 +2,7 @@
 
 use reqwest::StatusCode;
 
-use crate::support::{locklab_server::Server, polling::until};
+use crate::support::{locklab_server::Server, polling::until, redis_server::Redis};
 
 /// The list of products, once it has all these texts. It leaves out audits that take over 2 s.
 async fn list_with(server: &Server, texts: &[&str]) -> String {
@@ -40,6 +40,61 @@ async fn product_page_matches_the_audit() {
     assert_eq!(server.get("/products/nothing").await.status, StatusCode::NOT_FOUND);
 }
 
+#[tokio::test]
+async fn the_list_says_why_a_product_has_no_audit() {
+    let (redis, server) = Redis::with_server(&[]).await;
+    server.reset_each(&["sold", "unsold"], 1).await;
+    server.post("/purchase?product=sold&lock=safe&ttl=60s").await.assert_outcome("sold");
+    list_with(&server, &["no oversell", "nothing sold"]).await;
+    let both_say = async |text: &str| {
+        until(text, async || server.get("/products").await.text.matches(text).count() >= 2).await;
+    };
+    redis.send::<()>(&["FLUSHALL"]).await;
+    both_say(">its data is gone<").await;
+    // Redis exits without a reply.
+    redis::cmd("SHUTDOWN").arg("NOSAVE").exec_async(&mut redis.connect().await).await.ok();
+    both_say(">Redis is down<").await;
+    assert!(!server.get("/products").await.text.contains("Open it"));
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_frozen_store_does_not_hide_the_audits_of_others() {
+    use crate::support::sql_servers::Postgres;
+
+    let postgres = Postgres::shared().await;
+    let (redis, server) = Redis::with_server(&["--postgres-url", &postgres.url]).await;
+    for (lock, stock) in [("postgres-atomic", 77), ("atomic", 88)] {
+        server.reset_for(lock, lock, stock).await;
+        server.post(&format!("/purchase?product={lock}&lock={lock}")).await.assert_outcome("sold");
+    }
+    redis.hang();
+    list_with(&server, &[">Redis is down<", "1 / 77"]).await;
+    redis.wake();
+    list_with(&server, &["1 / 88", "1 / 77"]).await;
+}
+
+/// The timeline shows only the last holders, but the evidence is about the whole history.
+#[tokio::test]
+async fn the_event_log_has_the_times_of_the_evidence() {
+    for earlier in [0, 40] {
+        let server = Server::start(&[]);
+        server.reset("p", earlier + 1).await;
+        for _ in 0..earlier {
+            server.post("/purchase?product=p&lock=safe&ttl=60s").await.assert_outcome("sold");
+        }
+        server.race_overlapping(2, "product=p&lock=none").await;
+        let page = server.get("/products/p").await.text;
+        let (log, evidence) = page.split_once("<h2>Evidence</h2>").unwrap();
+        let times = Vec::from_iter(evidence.split(" ms").filter_map(|it| it.rsplit(' ').next()));
+        let times = Vec::from_iter(times.into_iter().filter(|it| it.parse::<f64>().is_ok()));
+        assert!(!times.is_empty(), "{evidence}");
+        assert!(times.iter().any(|time| log.contains(&format!(">{time} ms<"))), "{times:?} {log}");
+        assert_eq!(log.contains("It begins at "), earlier > 0, "{log}");
+    }
+}
+
 /// The products of one load test do not push the others off the list, and all stay reachable.
 #[tokio::test]
 async fn one_load_test_does_not_fill_the_list() {
@@ -73,4 +128,19 @@ async fn product_timeline_ends_at_the_present() {
         let buy = format!("/purchase?product={lock}&lock={lock}&delay=60s&ttl={ttl}");
         server.disconnect_after(&buy, check).await;
     }
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn the_list_names_a_database_that_is_down() {
+    use crate::support::sql_servers::MySql;
+    use nix::sys::signal::Signal;
+
+    let mysql = MySql::start().await;
+    let server = Server::start(&["--mysql-url", &mysql.url]);
+    server.reset_for("mysql-atomic", "p", 1).await;
+    server.post("/purchase?product=p&lock=mysql-atomic").await.assert_outcome("sold");
+    mysql.signal(Signal::SIGKILL);
+    list_with(&server, &[">MySQL is down<"]).await;
 }

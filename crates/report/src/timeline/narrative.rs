@@ -52,6 +52,14 @@ impl Timeline {
         moments
     }
 
+    /// The time in the event log of an instant this long after the start of the timeline.
+    #[must_use]
+    pub fn log_time(&self, after_ns: u64) -> String {
+        let start_ns = self.origin_ns.map_or(0, |origin_ns| self.from_ns.saturating_sub(origin_ns));
+        let micros = start_ns.saturating_add(after_ns) / 1_000;
+        format!("{}.{:03} ms", micros / 1_000, micros % 1_000)
+    }
+
     fn meaning(&self, mark: &Mark) -> Option<Meaning> {
         self.letters.iter().find(|(letter, _)| *letter == mark.letter).map(|(_, meaning)| *meaning)
     }

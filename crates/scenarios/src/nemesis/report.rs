@@ -347,6 +347,7 @@ fn timeline(workload: &Workload, phases: &[Phase]) -> Option<Timeline> {
         title: "Sales during faults".to_owned(),
         from_ns,
         until_ns,
+        origin_ns: None,
         legend: vec![
             (Shade::Overlap, Meaning::event("fault active", "a fault is injected")),
             (Shade::Granted, Meaning::event("selling", "{who} is selling")),

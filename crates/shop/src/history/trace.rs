@@ -121,10 +121,16 @@ impl<'a> Traces<'a> {
         self.clock_origins.keys().copied()
     }
 
+    /// When the first event of a clock began.
+    #[must_use]
+    pub fn origin_ns(&self, clock: &str) -> Option<u64> {
+        self.clock_origins.get(clock).copied()
+    }
+
     /// Converts a time to nanoseconds since the first event of the same clock.
     #[must_use]
     pub fn since_first(&self, clock: &str, at_ns: u64) -> u64 {
-        at_ns.saturating_sub(self.clock_origins.get(clock).copied().unwrap_or_default())
+        at_ns.saturating_sub(self.origin_ns(clock).unwrap_or_default())
     }
 }
 

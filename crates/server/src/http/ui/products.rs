@@ -1,16 +1,19 @@
 //! The `/products` pages: recently requested products, and each product's audit result and lock
 //! timeline.
 
+mod availability;
 mod families;
 mod timeline_orders;
 
 use std::{collections::BTreeSet, sync::Arc};
 
 use axum::{extract::State, http::Uri};
+use futures_util::future::join_all;
 use maud::{Html, html};
 use tokio::time::{self, Duration, Instant};
 
 use self::{
+    availability::NoAudit,
     families::{families, origin},
     timeline_orders::holders,
 };
@@ -34,7 +37,7 @@ use locklab_lab_report::timeline::from_history;
 use locklab_report::{LockOutcome, counted, html as reports};
 use locklab_shop::{
     audit::{AuditResult, Tested},
-    history::EventKind,
+    history::{EventKind, trace::Traces},
     measure::clock,
     outcome::Outcome,
     product::Product,
@@ -83,26 +86,36 @@ fn query_of(product: &Product, strategy: Option<StrategyId>) -> String {
 
 async fn list(app: &App) -> Page {
     let activity = FleetActivity::gather(&app.shop, &app.fleet).await;
-    let deadline = Instant::now() + AUDIT_TIMEOUT;
+    let families = families(activity.products());
     let mut budget = LISTED_MAX;
-    let mut rows = Vec::new();
+    let mut shown = Vec::new();
     let mut omitted = 0;
-    for (prefix, members) in families(activity.products()) {
+    for (prefix, members) in &families {
         if budget == 0 {
             omitted += members.len();
             continue;
         }
         let (listed, folded) = members.split_at(members.len().min(PER_FAMILY).min(budget));
         budget -= listed.len();
-        for recent in listed {
+        shown.push((prefix, listed, folded));
+    }
+    // All at once, so that a store that does not reply takes no time from the audits of others.
+    let listed = shown.iter().flat_map(|(_, listed, _)| *listed);
+    let checks = Vec::from_iter(listed.map(|recent| availability::check(app, recent)));
+    let mut checks = join_all(checks).await.into_iter();
+    let deadline = Instant::now() + AUDIT_TIMEOUT;
+    let mut rows = Vec::new();
+    for (prefix, listed, folded) in shown {
+        for (recent, check) in listed.iter().zip(&mut checks) {
             // One at a time, to leave CPU time for purchases.
-            let audit =
-                with_audit_input(app, &recent.product, recent.lock, |_, it| AuditSummary::of(&it));
-            let audited = time::timeout_at(deadline, audit).await.ok().and_then(Result::ok);
-            rows.push(row(recent, audited.as_ref()));
+            let audited = match check {
+                Ok(()) => audit(app, recent, deadline).await,
+                Err(reason) => Err(reason),
+            };
+            rows.push(row(recent, &audited));
         }
         if !folded.is_empty() {
-            rows.push(folded_row(&prefix, folded));
+            rows.push(folded_row(prefix, folded));
         }
     }
     let main = html! {
@@ -136,6 +149,16 @@ async fn list(app: &App) -> Page {
         }
     };
     Page::new("/products", "Products", main)
+}
+
+async fn audit(
+    app: &App,
+    recent: &RecentProduct,
+    deadline: Instant,
+) -> Result<AuditSummary, NoAudit> {
+    let audit = with_audit_input(app, &recent.product, recent.lock, |_, it| AuditSummary::of(&it));
+    let audited = time::timeout_at(deadline, audit).await.map_err(|_| NoAudit::Skipped)?;
+    audited.map_err(|problem| NoAudit::Unreadable(problem.detail))
 }
 
 const COLUMNS: [&str; 4] = ["Result", "Sold / Stock", "Last strategy", "Last request"];
@@ -199,9 +222,10 @@ fn untested_reason(tested: Tested) -> Option<&'static str> {
     })
 }
 
-fn row(recent: &RecentProduct, audited: Option<&AuditSummary>) -> Html {
+fn row(recent: &RecentProduct, audited: &Result<AuditSummary, NoAudit>) -> Html {
     let RecentProduct { product, lock: strategy, .. } = recent;
-    let recorded = audited.and_then(|audit_summary| audit_summary.last_lock.as_deref());
+    let recorded =
+        audited.as_ref().ok().and_then(|audit_summary| audit_summary.last_lock.as_deref());
     let lock = strategy.map(|id| id.name()).or(recorded);
     html! {
         tr {
@@ -213,15 +237,15 @@ fn row(recent: &RecentProduct, audited: Option<&AuditSummary>) -> Html {
                 }
             }
             @match audited {
-                Some(audit_summary) => {
+                Ok(audit_summary) => {
                     td data-head=(COLUMNS[0]) { (audit_summary.lock_outcome()) }
                     td data-head=(COLUMNS[1]) {
                         (ui::format_thousands(audit_summary.tally.sold as f64)) " / "
                         (ui::format_thousands(audit_summary.tally.initial as f64))
                     }
                 }
-                None => {
-                    td data-head=(COLUMNS[0]) { span.seen { "Open it to run the audit" } }
+                Err(reason) => {
+                    td data-head=(COLUMNS[0]) { (reason.draw()) }
                     td data-head=(COLUMNS[1]) { "–" }
                 }
             }
@@ -298,7 +322,7 @@ fn draw(
 ) -> Html {
     let audit_summary = AuditSummary::of(evidence);
     let AuditSummary { tally, verdict, .. } = &audit_summary;
-    let (holders, caption) = holders(tally, &evidence.history);
+    let (holders, mut caption) = holders(tally, &evidence.history);
     // The evidence below the picture names orders in the same way, so readers can find them.
     let name = |id: &str| Some(format!("{}…", id.get(..8).unwrap_or(id)));
     let mut picture = from_history(tally, &holders, name);
@@ -309,6 +333,20 @@ fn draw(
         let events = holders.iter().flat_map(|record| &record.events);
         let last_ns = events.map(|event| event.at_ns).max().unwrap_or_default();
         picture.cut(if is_local_clock { clock::now_ns() } else { last_ns });
+        // The evidence counts from the first event of the whole history, not of the drawn part.
+        let origin_ns =
+            holders.first().and_then(|it| Traces::new(&evidence.history).origin_ns(&it.clock));
+        match origin_ns {
+            Some(origin_ns) if picture.origin_ns == Some(origin_ns) => picture.from_ns = origin_ns,
+            _ => {
+                picture.origin_ns = origin_ns;
+                caption += &format!(
+                    " It begins at {} in the event log and the evidence, which count from the \
+                     product's first recorded event.",
+                    picture.log_time(0)
+                );
+            }
+        }
     }
     let strategies: BTreeSet<&str> = evidence.history.iter().map(|it| &*it.lock).collect();
     let every = match audit_summary.may_have_lost_sales {
