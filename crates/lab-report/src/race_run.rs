@@ -83,6 +83,11 @@ impl Run {
         }
     }
 
+    /// The retries of all purchases.
+    pub(crate) fn retries(&self) -> u64 {
+        self.entries.iter().map(|entry| u64::from(entry.retries)).sum()
+    }
+
     /// How many purchases had this outcome.
     #[must_use]
     pub fn count(&self, outcome: Outcome) -> usize {

@@ -84,7 +84,7 @@ pub async fn run(context: &RunContext, args: &CrashArgs) -> Result<LabReport, Sc
                 return (part, runs);
             }
             if ttl_edge {
-                runs = run_ttl_edge(harness, args, lock, &mut part, &tested).await;
+                runs = run_ttl_edge(harness, args, lock, &mut part).await;
             } else {
                 let mut blocked = Vec::new();
                 for run in 1..=args.run.runs {
@@ -103,8 +103,9 @@ pub async fn run(context: &RunContext, args: &CrashArgs) -> Result<LabReport, Sc
             (part, runs)
         })
         .await?;
-    let reason = if ttl_edge { "the buyers never met" } else { "the killed buyer never writes" };
-    tested.disclose(&mut results.report, reason);
+    if !ttl_edge {
+        tested.disclose(&mut results.report, "the killed buyer never writes");
+    }
     Ok(results)
 }
 

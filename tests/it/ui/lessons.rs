@@ -144,6 +144,22 @@ async fn slow_work_is_fixed_by_renewal() {
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
+async fn a_lesson_that_missed_its_point_is_inconclusive() {
+    let server = Server::start(&[]);
+    let short_work = [">Inconclusive<", "did not outlast the TTL", "Raise “Work”, or lower “TTL”"];
+    for work in ["50ms", "400ms"] {
+        let lesson = Lesson::run(&server, &format!("long-work&ttl=10s&work={work}")).await;
+        lesson.assert_cards([&short_work; 2]);
+        let mut checks = list(&lesson.report, "parts").iter().flat_map(|it| list(it, "checks"));
+        assert!(
+            checks.any(|it| it["met"] == "unknown" && it["seen"].to_string().contains("--work"))
+        );
+    }
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn both_bugs_of_naive_are_fixed_by_safe() {
     let server = Server::start(&[]);
     let lesson = Lesson::run(&server, "missing-ttl").await;

@@ -157,7 +157,7 @@ async fn every_process_lists_the_locks_and_products_of_all() {
     let server = backends.server(&["--servers=3"]);
     let processes = processes(&server).await;
     let (second, pid) = &processes[1];
-    let locks = ["etcd", "mysql-lock", "safe", "zookeeper"];
+    let locks = ["etcd", "mysql-lock", "redlock", "safe", "zookeeper"];
     let mut purchases = Vec::new();
     for lock in locks {
         let query = format!("product={lock}&lock={lock}");
@@ -174,7 +174,7 @@ async fn every_process_lists_the_locks_and_products_of_all() {
     for url in processes.iter().map(|(url, _)| url).chain([&server.url]) {
         browser.open(&format!("{url}/locks")).await;
         until("each holder is listed", async || {
-            browser.texts(holders).await == ["An order in process 2"; 4]
+            browser.texts(holders).await == ["An order in process 2"; 5]
         })
         .await;
         assert_eq!(browser.texts("#locks th a").await, locks);

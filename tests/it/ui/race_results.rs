@@ -101,7 +101,9 @@ async fn only_a_tested_lock_is_green() {
     assert_eq!(browser.texts(VERDICT).await, ["Inconclusive"]);
     assert!(browser.texts(GREEN).await.is_empty());
     browser.wait_for_text("the lock is not tested", true).await;
-    browser.click(".race-details a[href*='/products/']").await;
+    assert!(browser.texts(".settings").await[0].ends_with("Retry policy fifo"));
+    assert!(browser.texts(".why").await[0].contains("Use another “Retry policy”. Audit"));
+    browser.click("a.audit").await;
     browser.wait_for_text("no oversell, but untested", true).await;
 
     // Redis freezes after the first sale, while the others wait.
@@ -205,7 +207,7 @@ async fn raw_history_shows_a_skipped_row_lock() {
     result(&browser, &server, &race).await;
     for (card, is_skipped) in [("first-child", true), ("last-child", false)] {
         browser.open(&format!("{}{race}", server.url)).await;
-        browser.click(&format!(".race-details section:{card} a[href*='/products/']")).await;
+        browser.click(&format!(".raced:{card} a.audit")).await;
         browser.wait_for_text("Data store: postgres", true).await;
         let page = browser.texts("main").await.concat();
         for text in ["FOR UPDATE skipped", "It read without FOR UPDATE", "concurrent transactions"]
@@ -222,7 +224,7 @@ async fn races_run_on_every_lock_service_with_three_servers() {
     let backends = Backends::start().await;
     let browser = Browser::start().await;
     let server = backends.server(&["--servers=3"]);
-    let locks = ["etcd", "zookeeper", "mysql-lock", "mysql-row"];
+    let locks = ["redlock", "etcd", "zookeeper", "mysql-lock"];
     let query = format!("lock={}&work=100ms&ttl=10s", locks.join("&lock="));
     // The supervisor runs the races, and its first page says when it has connected.
     until("every strategy is offered", async || {

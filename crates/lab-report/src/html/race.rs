@@ -83,9 +83,7 @@ pub fn details(results: &LabReport, parts: &[&Part], others: &[&Part], is_served
         details.race-details open[!is_served && is_unexplained] {
             summary { "Numbers and evidence" }
             div.beside {
-                @for raced in StrategyRace::all(results, parts) {
-                    (details::draw(&raced, is_served))
-                }
+                @for raced in StrategyRace::all(results, parts) { (details::draw(&raced)) }
             }
             @if !others.is_empty() {
                 details {
@@ -222,8 +220,25 @@ impl<'a> StrategyRace<'a> {
                     div { (self.figures(duration_ns)) }
                 }
                 div.how {
-                    p.why { b { (self.title()) } (prose(&self.why())) }
+                    p.why {
+                        b { (self.title()) } (prose(&self.why()))
+                        @if view == View::Page { (self.audit_links()) }
+                    }
                     @if view != View::Preview { (self.commands()) }
+                }
+            }
+        }
+    }
+
+    /// Links to the page of each product, which has its audit and its history.
+    fn audit_links(&self) -> Html {
+        let recorded = details::recorded(self.part, self.run);
+        let products = recorded.iter().filter_map(|evidence| evidence["product_id"].as_str());
+        html! {
+            @for (product, item) in products.zip(item_names()) {
+                " "
+                a.audit href={ "/products?product=" (product) "&lock=" (self.strategy.name()) } {
+                    "Audit" @if recorded.len() > 1 { " of item " (item) }
                 }
             }
         }
@@ -270,6 +285,7 @@ impl<'a> StrategyRace<'a> {
                 (false, "Unexpected result".to_owned())
             }
             (Some(_), ..) => (false, "Inconclusive".to_owned()),
+            _ if self.is_retry_policy_untested() => (false, "Inconclusive".to_owned()),
             (_, Some((wait, is_long)), _) => {
                 (!is_long && !self.is_deadlocked(), capitalized(&wait))
             }
@@ -288,9 +304,13 @@ impl<'a> StrategyRace<'a> {
     /// The retries of all buyers and the total time, if the race compares retry policies.
     fn retries(&self) -> Option<String> {
         let run = self.compared_retry.and(self.run)?;
-        let retries = run.entries.iter().map(|entry| u64::from(entry.retries)).sum();
         let total = duration((run.duration_ms * 1e6) as u64);
-        Some(format!("{} in {total}", counted(retries, "retry", "retries")))
+        Some(format!("{} in {total}", counted(run.retries(), "retry", "retries")))
+    }
+
+    /// Whether the race compares retry policies, but no buyer retried.
+    fn is_retry_policy_untested(&self) -> bool {
+        self.compared_retry.and(self.run).is_some_and(|run| run.retries() == 0)
     }
 
     /// The wait time in words, if that is what the race measures, and whether it was long.
@@ -311,13 +331,16 @@ impl<'a> StrategyRace<'a> {
         };
         let definition = self.strategy.definition();
         match (mistake_of(self.part), unmet) {
-            (Some(mistake), _) => explanation::of_mistake(self, mistake, outcome),
             (_, Some(unmet)) if outcome.is_right() => unmet,
+            (Some(mistake), _) => explanation::of_mistake(self, mistake, outcome),
+            _ if outcome.is_right() && self.is_retry_policy_untested() => {
+                "No buyer retried, so the retry policy was not tested.".to_owned()
+            }
             _ if outcome.is_right() && !definition.is_safe_on_many() => {
                 let shown = explanation::of(self, outcome);
                 format!("{shown} This race does not expose the flaw. {}", definition.fails)
             }
-            _ => explanation::of(self, outcome).to_owned(),
+            _ => explanation::of(self, outcome),
         }
     }
 
@@ -342,14 +365,19 @@ impl<'a> StrategyRace<'a> {
     }
 }
 
+/// The names of a cart's products.
+fn item_names() -> impl Iterator<Item = String> {
+    ('A'..='Z').map(String::from).chain((27..).map(|it: u32| it.to_string()))
+}
+
 /// Merges the timelines of a cart's products into one, with a lane for each buyer and product.
 fn merged(products: Vec<Timeline>) -> Timeline {
     let title = "Timeline by buyer and item".to_owned();
     let mut all = Timeline { title, from_ns: u64::MAX, ..Timeline::default() };
-    let names = ('A'..='Z').map(String::from).chain((27..).map(|it: u32| it.to_string()));
-    for (product, item) in products.into_iter().zip(names) {
+    for (product, item) in products.into_iter().zip(item_names()) {
         all.from_ns = all.from_ns.min(product.from_ns);
         all.until_ns = all.until_ns.max(product.until_ns);
+        all.origin_ns = all.origin_ns.into_iter().chain(product.origin_ns).min();
         all.legend.extend(product.legend);
         all.letters.extend(product.letters);
 

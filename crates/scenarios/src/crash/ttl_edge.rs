@@ -12,14 +12,14 @@ use crate::{
         expected_result::{Guarantee, judge, run_until_conclusive},
         holder_process,
         race::{self, Race, buyer_plan::Plan},
-        untested::TestedLocks,
     },
 };
 use locklab_cli::CrashArgs;
 use locklab_lab_report::{Run, RunEntry};
-use locklab_locks::wait::RetryOptions;
+use locklab_locks::{duration, wait::RetryOptions};
 use locklab_report::{Claim, Part, Picture};
 use locklab_shop::{
+    audit::Tested,
     order::Order,
     strategy::{Expected, StrategyId},
 };
@@ -52,7 +52,6 @@ pub async fn run_ttl_edge(
     args: &CrashArgs,
     lock: StrategyId,
     part: &mut Part,
-    tested: &TestedLocks,
 ) -> Vec<Run> {
     let CrashArgs { ttl, work, .. } = *args;
     let retry = holder_process::fixed_retry(ARRIVAL_DELAY, ttl + work + SLACK);
@@ -63,6 +62,7 @@ pub async fn run_ttl_edge(
     let race = Race { scenario, lock, units, buyers, processes, work, ttl, retry, mistake: None };
     let guarantee = Guarantee::listed(&race);
     let mut runs = Vec::new();
+    let mut have_met = false;
     for number in 1..=args.run.runs {
         // The two processes are not synchronized, so a race may lack the overlap.
         let result = run_until_conclusive(harness, &race, guarantee, async |races| {
@@ -72,12 +72,13 @@ pub async fn run_ttl_edge(
             let conditions =
                 json!({ "run": number, "race": races, "lock": name, "buyers": buyers });
             final_state.show(part, conditions);
-            // The second buyer starts while the first has the lock.
-            Ok((entries, true, final_state))
+            // Another race cannot help if the work ends before the next buyer comes.
+            let is_final = final_state.verdict.tested == Tested::Yes || work <= ARRIVAL_DELAY;
+            Ok((entries, is_final, final_state))
         });
         let Some(result) = result.await else { break };
         let Some((races, entries, _, final_state)) = part.known(result) else { continue };
-        tested.note(lock, final_state.verdict.tested);
+        have_met |= final_state.verdict.tested == Tested::Yes;
         if runs.is_empty() {
             let buyers = names(&entries);
             let name = |id: &str| buyers.get(id).copied().map(str::to_owned);
@@ -100,12 +101,24 @@ pub async fn run_ttl_edge(
         _ => format!("A lock expired during a purchase in {late} of {all} runs"),
     };
     let observed = format!("the first buyer {ends}. {expired}");
-    if guarantee == Guarantee::Oversell && ReleasedBy::of(lock) == ReleasedBy::Ttl {
-        part.check(
-            Claim::new("works-past-ttl", "the first buyer keeps working after its lock expires"),
-            observed,
-            late == all,
+    let past_ttl =
+        Claim::new("works-past-ttl", "the first buyer keeps working after its lock expires");
+    let has_ttl = matches!(ReleasedBy::of(lock), ReleasedBy::Ttl | ReleasedBy::Session);
+    if has_ttl && work <= ttl && late == 0 {
+        let [work, ttl] = [work, ttl].map(duration::format);
+        let reason = format!(
+            "the work of {work} did not outlast the TTL of {ttl}, so the lock's expiry was not tested"
         );
+        part.unknown(past_ttl, format!("{reason}. Raise --work, or lower --ttl"));
+    } else if !have_met {
+        let reason =
+            "the first buyer had finished when the next one came, so the lock was not tested";
+        part.unknown(
+            Claim::new("buyers-meet", "the next buyer comes during the first buyer's work"),
+            format!("{reason}. Raise --work"),
+        );
+    } else if guarantee == Guarantee::Oversell && ReleasedBy::of(lock) == ReleasedBy::Ttl {
+        part.check(past_ttl, observed, late == all);
     } else if lock.definition().expected == Expected::ExactAlways && work > ttl {
         let is_refused = holders().all(|entry| !entry.success || !entry.ttl_violated);
         part.check(

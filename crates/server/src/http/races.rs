@@ -2,6 +2,7 @@
 //! This module does not run them: a host receives each race's command line and returns its report.
 
 pub mod example;
+mod form_advice;
 mod param_table;
 pub mod params;
 pub mod presets;
@@ -17,7 +18,7 @@ use tokio::{
 };
 use tokio_util::sync::CancellationToken;
 
-use self::{example::Example, params::RaceRequest};
+use self::{example::Example, params::RaceRequest, presets::Lesson};
 use locklab_api::response::problem::Problem;
 use locklab_lab_report::{LabReport, html};
 use locklab_locks::token::OwnerToken;
@@ -170,7 +171,8 @@ impl Race {
 
     pub async fn end(&self, report: Result<LabReport, String>) {
         // A report can have pictures and megabytes of records. Writing it must not delay purchases.
-        let files = task::spawn_blocking(move || RaceResult::new(report)).await;
+        let lesson = self.wanted.lesson;
+        let files = task::spawn_blocking(move || RaceResult::new(report, lesson)).await;
         let ended = files.unwrap_or_else(|error| RaceResult::failed(error.to_string()));
         self.shown.send_modify(|shown| shown.ended = Some(Arc::new(ended)));
     }
@@ -196,10 +198,15 @@ pub struct ReportFiles {
 
 impl RaceResult {
     /// Writes the report in all formats. An error says why there is no report.
-    pub fn new(report: Result<LabReport, String>) -> Self {
-        let files = report.and_then(|results| {
+    fn new(report: Result<LabReport, String>, lesson: Lesson) -> Self {
+        let report = report.map_err(|reason| form_advice::restate(&reason, lesson));
+        let files = report.and_then(|mut results| {
             let json = serde_json::to_vec_pretty(&results).map_err(|error| error.to_string())?;
             let files = ReportFiles { page: html::page(&results).into(), json: json.into() };
+            // The files keep the flags, because they show the command line.
+            for check in results.report.parts.iter_mut().flat_map(|part| &mut part.checks) {
+                check.seen = form_advice::restate(&check.seen, lesson);
+            }
             let told = format!("The race has ended.{}", html::race_verdicts(&results));
             let shown = html::race_summary(&results).into_string();
             let details = html::race_details(&results).into_string();

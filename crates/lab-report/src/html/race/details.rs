@@ -20,8 +20,8 @@ use locklab_shop::strategy::StrategyId;
 /// How many findings are shown. The others are collapsed.
 const FINDINGS_SHOWN: usize = 3;
 
-/// Renders the details of one strategy's race. Only served pages link to other pages.
-pub fn draw(raced: &StrategyRace<'_>, is_served: bool) -> Html {
+/// Renders the details of one strategy's race.
+pub fn draw(raced: &StrategyRace<'_>) -> Html {
     let part = raced.part;
     let run = raced.run;
     html! {
@@ -29,7 +29,7 @@ pub fn draw(raced: &StrategyRace<'_>, is_served: bool) -> Html {
             h2 { (raced.heading()) }
             p.seen { (prose(&sentence(&part.title))) }
             (units(part, run))
-            (evidence(part, run, is_served))
+            (evidence(part, run))
             @for timeline in &raced.timelines { (moments(timeline)) }
             (figures(part, run))
             @for picture in &part.pictures {
@@ -95,11 +95,9 @@ fn names(part: &Part, run: Option<&Run>) -> Vec<(String, String)> {
     given.chain(entries.map(|entry| (entry.order_id.clone(), entry.name()))).collect()
 }
 
-fn evidence(part: &Part, run: Option<&Run>, is_served: bool) -> Html {
+fn evidence(part: &Part, run: Option<&Run>) -> Html {
     let recorded = recorded(part, run);
     let names = names(part, run);
-    let products = recorded.iter().filter_map(|evidence| evidence["product_id"].as_str());
-    let products: Vec<&str> = products.collect();
     let lines = |member: &str| -> Vec<String> {
         let lines = recorded.iter().filter_map(|evidence| evidence["audit"][member].as_array());
         let lines = lines.flatten().filter_map(Value::as_str);
@@ -125,14 +123,6 @@ fn evidence(part: &Part, run: Option<&Run>, is_served: bool) -> Html {
                 details.more {
                     summary { "More findings" }
                     ul.evidence { @for line in more { li { (sentence(line)) } } }
-                }
-            }
-            @for (number, product) in products.iter().enumerate().filter(|_| is_served) {
-                p {
-                    a href={ "/products/" (product) } {
-                        "Raw history"
-                        @if products.len() > 1 { " of product " (number) }
-                    }
                 }
             }
         }
@@ -161,7 +151,6 @@ fn figures(part: &Part, run: Option<&Run>) -> Html {
         let of = |value: fn(&RunEntry) -> f64| {
             spread(&run.entries.iter().map(value).collect::<Vec<_>>())
         };
-        let retries: u32 = run.entries.iter().map(|entry| entry.retries).sum();
         rows.extend([
             ("Total time", format!("{} ms", short(run.duration_ms))),
             ("Purchase latency", of(|entry| entry.duration_ms)),
@@ -169,7 +158,7 @@ fn figures(part: &Part, run: Option<&Run>) -> Html {
         if run.strategy != StrategyId::None.name() {
             rows.extend([
                 ("Lock wait", of(|entry| entry.wait_ms)),
-                ("Retries", retries.to_string()),
+                ("Retries", run.retries().to_string()),
             ]);
         }
     }
@@ -213,7 +202,7 @@ mod tests {
             let mut part = Part::of_strategy("safe", "a race");
             let audit = json!({ "evidence": [], "gaps": gaps });
             part.evidence.push(json!({ "product_id": "a", "audit": audit }));
-            evidence(&part, None, true).into_string()
+            evidence(&part, None).into_string()
         };
         assert!(text(&[]).contains("Every sale is accounted for."));
         let unexplained = text(&["2 units sold that no order of this history explains"]);

@@ -1,13 +1,15 @@
-//! Explains a race's outcome in a sentence or two, from the events that its timeline recorded.
+//! Explains a race's outcome in a sentence or two, from its counts and its timeline's events.
 
 use super::StrategyRace;
+use crate::Run;
 use locklab_locks::{step::Step, wait::RetryPolicy};
 use locklab_report::{
-    LockOutcome,
+    LockOutcome, counted,
     timeline::{EXPIRY, KILLED, PAUSED, Shade},
 };
 use locklab_shop::{
     mistake::Mistake,
+    outcome::Outcome,
     strategy::{Expected, Family},
 };
 
@@ -23,47 +25,91 @@ pub fn stuck(raced: &StrategyRace<'_>) -> &'static str {
      buyer until someone deletes it."
 }
 
-pub fn of(raced: &StrategyRace<'_>, outcome: LockOutcome) -> &'static str {
+pub fn of(raced: &StrategyRace<'_>, outcome: LockOutcome) -> String {
     let cause = match outcome {
         // The causes below describe the commands of built-in strategies.
         _ if raced.strategy.definition().is_custom => None,
-        _ if raced.report.scenario == "pitfalls" && raced.part.is_met() => Some(pitfall(raced)),
+        _ if raced.report.scenario == "pitfalls" && raced.part.is_met() => {
+            Some(pitfall(raced).to_owned())
+        }
         _ if !EXPLAINED.contains(&raced.report.scenario) => None,
         LockOutcome::Oversold | LockOutcome::LostUpdates => failure(raced),
-        _ if outcome.is_right() && raced.is_deadlocked() => Some(deadlock(raced)),
-        LockOutcome::StaleWriteRejected if raced.strategy.definition().has_fencing_token() => Some(
-            "One buyer's lock expired, and the next buyer got a higher fencing token. The late \
-             write had the older token, so it was rejected.",
-        ),
-        LockOutcome::NoOversell => retry_policy(raced).or_else(|| Some(success(raced))),
+        _ if outcome.is_right() && raced.is_deadlocked() => Some(deadlock(raced).to_owned()),
+        LockOutcome::NoOversell => Some(sentences([Some(success(raced)), sales(raced)])),
         LockOutcome::StaleWriteRejected | LockOutcome::Inconsistent => None,
     };
-    cause.unwrap_or(match outcome {
-        LockOutcome::Oversold => "More units were sold than were in stock.",
-        LockOutcome::LostUpdates => {
-            "One buyer overwrote another buyer's sale, so the stock count is too high."
-        }
-        LockOutcome::Inconsistent => "The audit cannot account for every sale.",
-        LockOutcome::StaleWriteRejected => {
-            "A buyer wrote after it had lost the lock, and that write was rejected."
-        }
-        LockOutcome::NoOversell => "No unit was sold more than once.",
-    })
+    cause.unwrap_or_else(|| result(raced, outcome))
 }
 
 pub fn of_mistake(raced: &StrategyRace<'_>, mistake: Mistake, outcome: LockOutcome) -> String {
     let result = match outcome {
-        LockOutcome::Oversold | LockOutcome::LostUpdates => {
-            "Several buyers read the same stock, and overwrote each other's sales."
+        _ if !outcome.is_right() => result(raced, outcome),
+        _ if raced.strategy.definition().locks_rows() => {
+            "The row lock kept the stock correct.".to_owned()
         }
-        LockOutcome::Inconsistent => "The audit cannot account for every sale.",
-        _ if raced.strategy.definition().locks_rows() => "The row lock kept the stock correct.",
-        LockOutcome::StaleWriteRejected if raced.part.is_met() => {
-            "The data store rejected the writes with an old fencing token."
+        LockOutcome::StaleWriteRejected => rejections(raced),
+        _ => {
+            "No sale was overwritten in this run, which does not make the mistake safe.".to_owned()
         }
-        _ => "No sale was overwritten in this run, which does not make the mistake safe.",
     };
     format!("Each buyer {}. {result}", mistake.description())
+}
+
+/// What happened, without its cause.
+fn result(raced: &StrategyRace<'_>, outcome: LockOutcome) -> String {
+    match outcome {
+        LockOutcome::Oversold => stale_reads(raced)
+            .unwrap_or_else(|| "More units were sold than were in stock.".to_owned()),
+        LockOutcome::LostUpdates => {
+            sentences([stale_reads(raced), Some("The stock count is too high.".to_owned())])
+        }
+        LockOutcome::Inconsistent => "The audit cannot account for every sale.".to_owned(),
+        LockOutcome::StaleWriteRejected => sentences([expiries(raced), Some(rejections(raced))]),
+        LockOutcome::NoOversell => {
+            sentences([Some("No unit was sold more than once.".to_owned()), sales(raced)])
+        }
+    }
+}
+
+fn sentences<const N: usize>(all: [Option<String>; N]) -> String {
+    Vec::from_iter(all.into_iter().flatten()).join(" ")
+}
+
+/// "3 of 5 buyers". `None` if there are none.
+fn buyers(raced: &StrategyRace<'_>, count: impl Fn(&Run) -> usize) -> Option<String> {
+    let run = raced.run?;
+    let all = counted(run.entries.len() as u64, "buyer", "buyers");
+    Some(count(run)).filter(|count| *count > 0).map(|count| format!("{count} of {all}"))
+}
+
+fn sales(raced: &StrategyRace<'_>) -> Option<String> {
+    let bought = buyers(raced, |run| run.successes)?;
+    Some(match raced.run?.count(Outcome::SoldOut) {
+        0 => format!("{bought} bought."),
+        late => format!("{bought} bought, and {late} found the product sold out."),
+    })
+}
+
+fn stale_reads(raced: &StrategyRace<'_>) -> Option<String> {
+    let count = |run: &Run| run.audit["overlaps"]["effects"].as_u64().unwrap_or(0) as usize;
+    let buyers = buyers(raced, count)?;
+    Some(format!("{buyers} wrote from a stale read of the stock, and overwrote another sale."))
+}
+
+fn expiries(raced: &StrategyRace<'_>) -> Option<String> {
+    let buyers = buyers(raced, |run| run.entries.iter().filter(|it| it.ttl_violated).count())?;
+    Some(format!("For {buyers}, the lock expired before the purchase ended."))
+}
+
+fn rejections(raced: &StrategyRace<'_>) -> String {
+    let writes = match raced.run.map(|run| run.count(Outcome::Fenced)) {
+        Some(count @ 1..) => counted(count as u64, "stale write", "stale writes"),
+        _ => "a stale write".to_owned(),
+    };
+    match raced.strategy.definition().has_fencing_token() {
+        true => format!("The data store had seen a higher fencing token, so it rejected {writes}."),
+        false => format!("The data store rejected {writes}."),
+    }
 }
 
 fn pitfall(raced: &StrategyRace<'_>) -> &'static str {
@@ -79,35 +125,27 @@ fn pitfall(raced: &StrategyRace<'_>) -> &'static str {
     }
 }
 
-fn failure(raced: &StrategyRace<'_>) -> Option<&'static str> {
+fn failure(raced: &StrategyRace<'_>) -> Option<String> {
     let definition = raced.strategy.definition();
-    Some(match definition.expected {
+    let cause = match definition.expected {
         _ if raced.skips_row_lock() => {
-            "A plain `SELECT` locks nothing, even in a transaction. Several buyers read the same \
-             stock, and the database committed all their writes."
+            "A plain `SELECT` locks nothing, even in a transaction.".to_owned()
         }
-        Expected::Oversells => {
-            "Several buyers read the same stock before any sale was saved. Their writes then \
-             overwrote each other."
-        }
-        Expected::ExactOnOneServer if raced.run.is_some_and(|run| run.processes > 1) => {
-            "Each process has its own mutex. Buyers in different processes read the same stock and \
-             overwrote each other's writes."
-        }
-        _ if has_mark(raced, PAUSED) && definition.renews_leases => {
-            "The paused buyer could not renew its lock, so the second buyer took over. Nothing \
-             rejected the paused buyer's late write."
+        Expected::Oversells => "Nothing kept the buyers apart.".to_owned(),
+        Expected::ExactOnOneServer => {
+            let processes = raced.run.map(|run| run.processes).filter(|count| *count > 1)?;
+            format!("Each of the {processes} processes has its own mutex.")
         }
         _ if has_mark(raced, PAUSED) => {
-            "The lock expired during the pause, and the second buyer bought the unit. Nothing \
-             rejected the paused buyer's late write."
+            let cause = match definition.renews_leases {
+                true => "The paused buyer could not renew its lock, so the second buyer took over.",
+                false => "The lock expired during the pause, and the second buyer bought the unit.",
+            };
+            return Some(format!("{cause} Nothing rejected the paused buyer's late write."));
         }
-        _ if has_mark(raced, EXPIRY) => {
-            "The lock expired while its holder was still working. The next buyer got the lock and \
-             read the same stock. Both writes were accepted."
-        }
-        _ => return None,
-    })
+        _ => expiries(raced)?,
+    };
+    Some(sentences([Some(cause), stale_reads(raced)]))
 }
 
 fn deadlock(raced: &StrategyRace<'_>) -> &'static str {
@@ -131,14 +169,26 @@ fn retry_policy(raced: &StrategyRace<'_>) -> Option<&'static str> {
              lock, which then stays idle until the next round.",
         ),
         RetryPolicy::Jitter => Some(
-            "Each buyer waits for a random time, up to a limit that doubles. The retries spread \
-             out, so fewer of them collide.",
+            "Each buyer waits for a random time, up to a limit that doubles. That spreads the \
+             retries out.",
         ),
         _ => None,
     }
 }
 
-fn success(raced: &StrategyRace<'_>) -> &'static str {
+/// Why nothing was oversold. A lock that expired has not kept the buyers apart.
+fn success(raced: &StrategyRace<'_>) -> String {
+    let Some(expiries) = expiries(raced).filter(|_| !raced.strategy.definition().locks_rows())
+    else {
+        return retry_policy(raced).unwrap_or_else(|| mechanism(raced)).to_owned();
+    };
+    match raced.run.map_or(0, |run| run.count(Outcome::Lost)) {
+        0 => format!("{expiries} No sale was overwritten in this run."),
+        lost => format!("{expiries} {lost} noticed that in time, and wrote nothing."),
+    }
+}
+
+fn mechanism(raced: &StrategyRace<'_>) -> &'static str {
     let definition = raced.strategy.definition();
     let is_shared = definition.has_lock() && definition.expected != Expected::ExactOnOneServer;
     let mut spans = raced.timelines.iter().flat_map(|it| &it.lanes).flat_map(|lane| &lane.spans);
@@ -171,11 +221,7 @@ fn success(raced: &StrategyRace<'_>) -> &'static str {
     let has_renewed_ttl =
         definition.renews_leases && definition.expected != Expected::ExactWhileConnected;
     if raced.report.scenario == "crash" && has_renewed_ttl && !has_mark(raced, EXPIRY) {
-        return "This strategy renews its lock during long work. The lock did not expire, and the \
-            next buyer found the product sold out.";
-    }
-    if raced.gave_up() > 0 {
-        return "Some buyers ran out of retries or of time, and stock was left unsold.";
+        return "This strategy renews its lock during long work. The lock did not expire.";
     }
     if raced.skips_row_lock() {
         return "By chance, no sale was overwritten in this run. Without a row lock, the next run \
@@ -195,7 +241,7 @@ fn success(raced: &StrategyRace<'_>) -> &'static str {
         return "By chance, no two purchases overlapped in this run. Without a lock, they can \
             overlap in the next run.";
     }
-    "Only one buyer held the lock at a time. Each buyer read the stock that the previous buyer had \
+    "Only one buyer held the lock at a time, so each read the stock that the previous one had \
      written."
 }
 

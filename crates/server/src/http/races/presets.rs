@@ -14,6 +14,14 @@ pub const SECONDS_MAX: u64 = 10;
 pub const LOCKS_MAX: usize = 4;
 /// The title of a race that is no lesson.
 pub const OWN_RACE: &str = "Your own race";
+/// The parameters that the form has a field for, and their labels.
+pub const LABELS: [(&str, &str); 5] = [
+    ("buyers", "Buyers"),
+    ("stock", "Stock"),
+    ("work", "Work"),
+    ("ttl", "TTL"),
+    ("retry", "Retry policy"),
+];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, EnumString, IntoStaticStr, VariantArray)]
 #[strum(serialize_all = "kebab-case")]
@@ -209,6 +217,11 @@ impl Lesson {
         let usual = self.about().usual.iter().find(|(name, _)| *name == parameter);
         usual.map(|(_, value)| *value)
     }
+}
+
+/// The label of a parameter in the form.
+pub fn label(parameter: &str) -> &str {
+    LABELS.iter().find(|(name, _)| *name == parameter).map_or(parameter, |(_, label)| label)
 }
 
 /// The name of a parameter on the command line.

@@ -11,7 +11,10 @@ use strum::VariantArray;
 
 use self::lessons::Start;
 use crate::http::{
-    races::{RACES_MAX, Race, presets::Lesson},
+    races::{
+        RACES_MAX, Race,
+        presets::{LABELS, Lesson},
+    },
     ui::{self, Page},
 };
 use locklab_report::html::prose;
@@ -69,12 +72,11 @@ pub fn one(race: &Race, start: Start) -> Page {
 /// The number of the lesson, and the parameters of the race.
 fn settings(race: &Race) -> Html {
     let number = Lesson::VARIANTS.iter().take_while(|it| **it != race.wanted.lesson).count() + 1;
-    let labels = [("buyers", "buyers"), ("stock", "stock"), ("work", "work"), ("ttl", "TTL")];
     html! {
         @if !race.wanted.is_own() {
             span.pill { "Lesson " (number) " of " (Lesson::VARIANTS.len()) }
         }
-        @for (name, label) in labels {
+        @for (name, label) in LABELS {
             @for value in race.wanted.all(name) { span { (label) " " b { (value) } } }
         }
     }

@@ -8,7 +8,7 @@ use super::{
     recent, token, transactions_guide,
 };
 use crate::http::{
-    races::presets::{BUYERS_MAX, LOCKS_MAX, Lesson, OWN_RACE, SECONDS_MAX, STOCK_MAX},
+    races::presets::{BUYERS_MAX, LOCKS_MAX, Lesson, OWN_RACE, SECONDS_MAX, STOCK_MAX, label},
     state::App,
     ui::{self, Page},
 };
@@ -82,12 +82,12 @@ fn value<'a>(given: &'a [(String, String)], name: &str) -> Option<&'a str> {
     given.iter().find(|(it, _)| it == name).map(|(_, value)| value.as_str())
 }
 
-/// The fields that are typed in: each parameter with its label, its hint and its values.
-const TYPED: [(&str, &str, &str, Values); 4] = [
-    ("buyers", "Buyers", "all arrive at once", Values::Numbers(2, BUYERS_MAX)),
-    ("stock", "Stock", "units for sale", Values::Numbers(1, STOCK_MAX)),
-    ("work", "Work", "time between read and write", Values::Durations),
-    ("ttl", "TTL", "time until a lock expires", Values::Durations),
+/// The fields that are typed in: each parameter with its hint and its values.
+const TYPED: [(&str, &str, Values); 4] = [
+    ("buyers", "all arrive at once", Values::Numbers(2, BUYERS_MAX)),
+    ("stock", "units for sale", Values::Numbers(1, STOCK_MAX)),
+    ("work", "time between read and write", Values::Durations),
+    ("ttl", "time until a lock expires", Values::Durations),
 ];
 
 #[derive(Clone, Copy)]
@@ -125,8 +125,8 @@ impl Form<'_> {
                 @if self.lesson.takes("mistake") { (self.mistakes()) }
                 (self.strategies())
                 div.fields {
-                    @for (name, label, hint, values) in TYPED {
-                        (self.field(name, label, &self.input(name, values), hint))
+                    @for (name, hint, values) in TYPED {
+                        (self.field(name, &self.input(name, values), hint))
                     }
                     (self.retry_policy())
                     @if self.app.admin_token.is_some() { (token()) }
@@ -143,9 +143,9 @@ impl Form<'_> {
     }
 
     /// A field of the form, if the lesson has this parameter.
-    fn field(&self, name: &str, label: &str, input: &Html, hint: &str) -> Html {
+    fn field(&self, name: &str, input: &Html, hint: &str) -> Html {
         html! {
-            @if self.lesson.takes(name) { label { span { (label) } (input) small { (hint) } } }
+            @if self.lesson.takes(name) { label { span { (label(name)) } (input) small { (hint) } } }
         }
     }
 
@@ -169,7 +169,8 @@ impl Form<'_> {
         let is_rejected =
             |name: &str| problem.parameter.as_deref() == Some(name) && self.lesson.takes(name);
         match TYPED.into_iter().find(|(name, ..)| is_rejected(name)) {
-            Some((name, label, _, values)) => {
+            Some((name, _, values)) => {
+                let label = label(name);
                 format!("{label} cannot be “{}”. Enter {}.", self.text(name), values.describe())
             }
             None => problem.rejection_message(),
@@ -185,7 +186,7 @@ impl Form<'_> {
                 }
             }
         };
-        self.field("retry", "Retry policy", &input, "used while the lock is taken")
+        self.field("retry", &input, "used while the lock is taken")
     }
 
     fn mistakes(&self) -> Html {
