@@ -28,11 +28,7 @@ const SERVER_METRICS: &[(&Definition, Read<Scrape>)] = &[
     (&def::LEASES_ENDED_BY_FORCE, |it, _, value| it.ended_by_force = value),
     (&def::SCHEDULER_WAIT, |it, labels, value| it.load.scheduler_wait.read(labels, value)),
     (&def::EVENT_LOOP_LAG, |it, labels, value| it.load.lag.read(labels, value)),
-    (&def::HTTP_REQUEST_DURATION, |it, labels, value| {
-        if labels.get("http_route") == "/purchase" {
-            it.load.request_latency.read(labels, value);
-        }
-    }),
+    (&def::PURCHASE_DURATION, |it, labels, value| it.load.request_latency.read(labels, value)),
     (&def::REQUESTS_SHED, |it, labels, value| {
         it.load.shed.insert(labels.get("reason").to_owned(), value);
     }),

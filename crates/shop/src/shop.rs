@@ -313,7 +313,9 @@ impl Shop {
         if is_new_purchase {
             self.record_purchase(order, &receipt, is_contended);
             self.watch_for_stuck_locks(order, &receipt);
-            self.recent_runs.note(order, &receipt);
+            if self.recent_runs.note(order, &receipt) {
+                self.metrics.runs[order.strategy][order.patience.policy].increment(1);
+            }
         }
         let is_known = order.strategy.definition().has_waiters() && !receipt.repeated;
         receipt.contended = is_known.then_some(is_contended);

@@ -198,10 +198,13 @@ async fn the_k6_demo_fills_the_overview() {
         "Retries per second, by strategy",
         "Mean hold time, and Locklab's own delay",
         "Event loop lag by instance",
+        "Latency, all strategies (est.)",
     ] {
         let query = queries.iter().find(|it| it.at == format!("overview.json: {panel} (A)"));
         until(panel, async || lab.fault(query.unwrap()).await.is_none()).await;
     }
+    let markers = queries.iter().find(|it| it.at == "overview.json: annotation Runs").unwrap();
+    assert_eq!(lab.answer(markers).await.unwrap().len(), 6, "each phase has its own marker");
     // On an overloaded machine, the alert rightly fires for the lag within a lock's holds.
     let saturated =
         lab.prometheus.query_range("ALERTS{alertname=\"LocklabSaturated\",lock=\"\"}").await;

@@ -32,6 +32,11 @@ Beside `make run`, `make dashboards` starts Grafana on http://127.0.0.1:3000, wi
 k6 runs. Without Docker, configure Prometheus as in `prometheus.yml`, and import `grafana/dashboards`. The dashboards
 and [alerts](alerts.md) need a 1 s scrape interval.
 
+On the overview, a blue line marks where each [run](watching.md#grafana) begins. Point at it for the run's strategy and retry policy.
+
+Quantiles are estimated from histogram buckets. A purchase's latency is within 25% from 0.1 ms to 2 minutes, and lock waits and hold
+times are from 10 ms to 15 s. Other estimates are coarser.
+
 ![Panels of the overview dashboard](images/overview.png)
 
 ## Contention, waits and holds

@@ -47,6 +47,7 @@ pub struct HttpMetrics {
     exporter: Arc<Exporter>,
     /// How long requests took. There are few keys, because there are few routes and statuses.
     responses: RwLock<HashMap<ResponseKey, Histogram>>,
+    purchase_duration: Histogram,
     pub in_flight: Gauge,
     /// Whether a state-changing request has completed since the last check.
     had_mutations: AtomicBool,
@@ -59,6 +60,7 @@ impl HttpMetrics {
         Self {
             responses: RwLock::default(),
             had_mutations: AtomicBool::default(),
+            purchase_duration: def::PURCHASE_DURATION.histogram(exporter.registry(), &[]),
             in_flight: def::REQUESTS_IN_FLIGHT.gauge(exporter.registry(), &[]),
             shed: def::REQUESTS_SHED.counters(exporter.registry(), &[], "reason"),
             exporter,
@@ -104,6 +106,9 @@ impl HttpMetrics {
     ) {
         if MUTATING_ROUTES.contains(&route) {
             self.had_mutations.store(true, Ordering::Relaxed);
+        }
+        if route == "/purchase" {
+            self.purchase_duration.record(elapsed);
         }
         if let Some(histogram) = self.responses.read().get(&(method, route, status)) {
             return histogram.record(elapsed);

@@ -19,7 +19,7 @@ use crate::{
 /// statement that waits for a lock in a database can take just over 60 s.
 const BACKEND_SECONDS: Kind = Kind::Histogram(&[
     0.00005, 0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0,
-    2.5, 5.0, 10.0, 30.0, 75.0,
+    2.5, 10.0, 75.0,
 ]);
 
 /// Under row locks, requests wait for a pooled connection as long as for any lock.

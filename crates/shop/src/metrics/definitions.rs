@@ -8,30 +8,41 @@ use locklab_locks::{definitions, metrics::Kind};
 /// 5 s, is one of the bounds.
 const LOCK_SECONDS: Kind = Kind::Histogram(&[
     0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5,
-    5.0, 10.0, 12.5, 15.0, 20.0, 30.0, 45.0, 60.0, 75.0, 150.0, 300.0, 900.0,
+    5.0, 10.0, 30.0, 60.0, 75.0, 900.0,
 ]);
 
-/// [`LOCK_SECONDS`] for the lock wait and the hold time. From 50 ms to 10 s, where experiments are
-/// watched, the bounds are closer, so that an estimated quantile errs less.
+/// [`LOCK_SECONDS`] for the lock wait and the hold time. From 10 ms to 15 s, each bound is at most
+/// 25% above the one before, and so is the error of an estimated quantile. A wider range would be
+/// costly: every bound is over a hundred series.
 const FINE_LOCK_SECONDS: Kind = Kind::Histogram(&[
-    0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.06, 0.1, 0.15, 0.2, 0.25,
-    0.3, 0.4, 0.5, 0.75, 1.0, 1.25, 1.5, 2.0, 2.5, 3.5, 5.0, 7.5, 10.0, 12.5, 15.0, 20.0, 30.0,
-    45.0, 60.0, 75.0, 150.0, 300.0, 900.0,
+    0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.0125, 0.015, 0.0175, 0.02, 0.025, 0.03,
+    0.035, 0.04, 0.05, 0.06, 0.075, 0.085, 0.1, 0.125, 0.15, 0.175, 0.2, 0.25, 0.3, 0.35, 0.4, 0.5,
+    0.6, 0.75, 0.85, 1.0, 1.25, 1.5, 1.75, 2.0, 2.5, 3.0, 3.5, 4.0, 5.0, 6.0, 7.5, 8.5, 10.0, 12.5,
+    15.0, 20.0, 30.0, 60.0, 75.0, 150.0, 900.0,
+]);
+
+/// Buckets for the latency of purchases, in seconds. That histogram has no labels, so it can afford
+/// steps of at most 25% from 0.1 ms to beyond the longest wait and work.
+const PURCHASE_SECONDS: Kind = Kind::Histogram(&[
+    0.0001, 0.000125, 0.00015, 0.000175, 0.0002, 0.00025, 0.0003, 0.00035, 0.0004, 0.0005, 0.0006,
+    0.00075, 0.00085, 0.001, 0.00125, 0.0015, 0.00175, 0.002, 0.0025, 0.003, 0.0035, 0.004, 0.005,
+    0.006, 0.0075, 0.0085, 0.01, 0.0125, 0.015, 0.0175, 0.02, 0.025, 0.03, 0.035, 0.04, 0.05, 0.06,
+    0.075, 0.085, 0.1, 0.125, 0.15, 0.175, 0.2, 0.25, 0.3, 0.35, 0.4, 0.5, 0.6, 0.75, 0.85, 1.0,
+    1.25, 1.5, 1.75, 2.0, 2.5, 3.0, 3.5, 4.0, 5.0, 6.0, 7.5, 8.5, 10.0, 12.5, 15.0, 17.5, 20.0,
+    25.0, 30.0, 35.0, 40.0, 50.0, 60.0, 75.0, 85.0, 100.0, 125.0, 300.0, 900.0,
 ]);
 
 /// Buckets for requests, in seconds: from those that need no backend to beyond the longest
 /// purchase.
 const HTTP_SECONDS: Kind = Kind::Histogram(&[
-    0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, 12.5,
-    15.0, 20.0, 30.0, 45.0, 60.0, 75.0, 150.0, 300.0, 900.0,
+    0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, 60.0,
+    900.0,
 ]);
 
 /// Buckets for numbers of retries: Fibonacci numbers, and the default and the largest
 /// `max_retries`.
-const RETRIES: Kind = Kind::Histogram(&[
-    0.0, 1.0, 2.0, 3.0, 5.0, 8.0, 13.0, 15.0, 21.0, 34.0, 55.0, 89.0, 144.0, 233.0, 377.0, 610.0,
-    1000.0,
-]);
+const RETRIES: Kind =
+    Kind::Histogram(&[0.0, 1.0, 2.0, 3.0, 5.0, 8.0, 13.0, 15.0, 21.0, 34.0, 55.0, 89.0, 1000.0]);
 
 /// Buckets for the age of a lease divided by its ttl. Above 1, the lease has expired; the bounds
 /// below warn of that. The last covers the longest purchase under a ttl of 1 ms.
@@ -49,10 +60,16 @@ const LAG_SECONDS: Kind = Kind::Histogram(&[
     0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 1.0, 10.0,
 ]);
 
+/// Buckets for the lag within a hold, in seconds. Dashboards and alerts read only its mean.
+const HOLD_LAG_SECONDS: Kind = Kind::Histogram(&[0.001, 0.01, 0.1, 10.0]);
+
 definitions! {
     HTTP_REQUEST_DURATION: "http_server_request_duration_seconds", HTTP_SECONDS,
         "Measures HTTP request latency, until the response headers are sent. Status 499 means that \
          the client disconnected first.";
+    PURCHASE_DURATION: "locklab_purchase_duration_seconds", PURCHASE_SECONDS,
+        "Measures the latency of all requests to /purchase, in finer buckets than \
+         `http_server_request_duration_seconds` has.";
     REQUESTS_IN_FLIGHT: "locklab_requests_in_flight", Kind::Gauge,
         "Shows how many purchases are in progress. A purchase still counts after its client \
          disconnects.";
@@ -113,7 +130,7 @@ definitions! {
          one holder has kept it for over a minute (`long_hold`).";
     LOCK_WAIT: "locklab_lock_wait_seconds", FINE_LOCK_SECONDS,
         "Measures how long a request waited before it acquired the lock or gave up.";
-    RETRY_POLICY_WAIT: "locklab_retry_policy_wait_seconds", LOCK_SECONDS,
+    RETRY_POLICY_WAIT: "locklab_retry_policy_wait_seconds", FINE_LOCK_SECONDS,
         "Measures how long requests waited for a lock with each retry policy. All strategies are \
          counted together.";
     LOCK_HANDOFF: "locklab_lock_handoff_seconds", LOCK_SECONDS,
@@ -123,7 +140,7 @@ definitions! {
     LOCK_HOLD: "locklab_lock_hold_seconds", FINE_LOCK_SECONDS,
         "Measures how long a request held a lock. This includes the time to release the lock or \
          hand it over.";
-    LOCK_HOLD_LAG: "locklab_lock_hold_lag_seconds", LAG_SECONDS,
+    LOCK_HOLD_LAG: "locklab_lock_hold_lag_seconds", HOLD_LAG_SECONDS,
         "Estimates how much of a hold was Locklab's own delay. It adds up the event loop lag of \
          each step that the holder waited for.";
     LOCK_HOLD_TTL_RATIO: "locklab_lock_hold_ttl_ratio", RATIO,
@@ -161,6 +178,9 @@ definitions! {
     HISTORY_DROPPED: "locklab_history_dropped_records_total", Kind::Counter,
         "Counts purchase history records that may have been dropped. Records are dropped when \
          Locklab's buffer is full, or when the data store rejects them.";
+    RUNS: "locklab_runs_total", Kind::Counter,
+        "Counts runs, such as load tests and their phases, when their first purchase ends. A run \
+         is the purchases with the same settings and `X-Run-Id`.";
     RESETS: "locklab_resets_total", Kind::Counter,
         "Counts how often products were reset.";
     LAST_RESET_TIMESTAMP: "locklab_last_reset_timestamp_seconds", Kind::Gauge,

@@ -198,6 +198,7 @@ pub struct ShopMetrics {
     strategies: StrategyMap<StrategyMetrics>,
     pub(super) waits: StrategyMap<WaitMetrics>,
     mistakes: StrategyMap<HashMap<Mistake, Counter>>,
+    pub(super) runs: StrategyMap<EnumMap<RetryPolicy, Counter>>,
     resets: Counter,
     last_reset: Gauge,
 }
@@ -222,6 +223,16 @@ impl ShopMetrics {
                     (mistake, def::MISTAKES.counter(of(id), &labels))
                 };
                 id.definition().mistakes().map(counter).collect()
+            }),
+            runs: StrategyMap::from_fn(|id: StrategyId| {
+                EnumMap::from_fn(|policy: RetryPolicy| {
+                    let policy = if id.definition().uses_retry_policy() {
+                        policy
+                    } else {
+                        RetryPolicy::None
+                    };
+                    def::RUNS.counter(of(id), &[("lock", id.name()), ("retry", policy.name())])
+                })
             }),
             resets: def::RESETS.counter(registry, &[]),
             last_reset: def::LAST_RESET_TIMESTAMP.gauge(registry, &[]),

@@ -3,6 +3,7 @@
 
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
+use tokio::time::{Duration, Instant};
 use utoipa::ToSchema;
 
 use super::Shop;
@@ -18,6 +19,8 @@ use locklab_locks::wait::RetryPolicy;
 
 /// How many runs are kept. A new one replaces the one that has been idle for longest.
 const RUNS_MAX: usize = 64;
+/// A run without an ID ends if it is idle for longer than this.
+pub const RUN_GAP: Duration = Duration::from_millis(3_500);
 
 /// What the purchases of a run have in common.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -109,12 +112,13 @@ pub(super) struct RecentRuns(Mutex<Table>);
 #[derive(Default)]
 struct Table {
     purchases: u64,
-    /// In the order of their first purchases.
-    runs: Vec<RunTotal>,
+    /// In the order of their first purchases, each with the end of its latest.
+    runs: Vec<(RunTotal, Option<Instant>)>,
 }
 
 impl RecentRuns {
-    pub(super) fn note(&self, order: &Order, receipt: &Receipt) {
+    /// Adds a purchase that has ended. Returns whether it begins a run.
+    pub(super) fn note(&self, order: &Order, receipt: &Receipt) -> bool {
         let settings = RunSettings {
             run_id: order.run_id.clone(),
             lock: order.strategy,
@@ -124,16 +128,21 @@ impl RecentRuns {
         let counts = RunCounts::of(order, receipt);
         let Table { purchases, runs } = &mut *self.0.lock();
         *purchases += 1;
-        if let Some(run) = runs.iter_mut().rfind(|run| run.settings == settings) {
+        let ended = order.arrived.map(|arrived| arrived + receipt.duration);
+        if let Some((run, idle_since)) = runs.iter_mut().rfind(|(run, _)| run.settings == settings)
+        {
+            let idle = order.arrived.zip(*idle_since).map(|(arrived, since)| arrived - since);
+            *idle_since = ended.max(*idle_since);
             run.latest = *purchases;
             run.counts = run.counts.combine(counts, u64::saturating_add);
-            return;
+            return settings.run_id.is_none() && idle > Some(RUN_GAP);
         }
         if runs.len() == RUNS_MAX {
-            let oldest = runs.iter().map(|run| run.latest).min();
-            runs.retain(|run| Some(run.latest) != oldest);
+            let oldest = runs.iter().map(|(run, _)| run.latest).min();
+            runs.retain(|(run, _)| Some(run.latest) != oldest);
         }
-        runs.push(RunTotal { first: *purchases, latest: *purchases, settings, counts });
+        runs.push((RunTotal { first: *purchases, latest: *purchases, settings, counts }, ended));
+        true
     }
 }
 
@@ -141,7 +150,7 @@ impl Shop {
     /// The runs that this process has served most recently, in the order in which they began.
     #[must_use]
     pub fn list_runs(&self) -> Vec<RunTotal> {
-        self.recent_runs.0.lock().runs.clone()
+        self.recent_runs.0.lock().runs.iter().map(|(run, _)| run.clone()).collect()
     }
 }
 
@@ -149,6 +158,20 @@ impl Shop {
 mod tests {
     use super::*;
     use crate::product::Product;
+
+    #[test]
+    fn a_new_id_begins_a_run_and_so_does_a_pause_without_an_id() {
+        let recent = RecentRuns::default();
+        let start = Instant::now();
+        let receipt = Receipt { duration: Duration::from_secs(5), ..Receipt::default() };
+        let purchases = [("", 0), ("", 6), ("", 20), ("a", 20), ("a", 60), ("b", 60)];
+        let begins = purchases.map(|(id, second)| {
+            let order = Order::of(StrategyId::Safe, Product::default());
+            let arrived = Some(start + Duration::from_secs(second));
+            recent.note(&Order { run_id: id.parse().ok(), arrived, ..order }, &receipt)
+        });
+        assert_eq!(begins, [true, false, true, true, false, true]);
+    }
 
     #[test]
     fn a_flood_of_run_ids_does_not_evict_an_active_run() {
@@ -162,6 +185,6 @@ mod tests {
             note(&number.to_string());
         }
         let runs = &recent.0.lock().runs;
-        assert_eq!((runs.len(), runs[0].counts.purchases), (RUNS_MAX, 2 * RUNS_MAX as u64));
+        assert_eq!((runs.len(), runs[0].0.counts.purchases), (RUNS_MAX, 2 * RUNS_MAX as u64));
     }
 }

@@ -26,6 +26,7 @@ fn every_histogram_covers_the_longest_request() {
         let (name, Kind::Histogram(bounds)) = (definition.name, definition.kind) else { continue };
         let (released, largest) = match name {
             "http_server_request_duration_seconds" => (&SECONDS[3..17], PURCHASE),
+            "locklab_purchase_duration_seconds" => (&[][..], PURCHASE),
             "locklab_lock_wait_seconds"
             | "locklab_retry_policy_wait_seconds"
             | "locklab_lock_handoff_seconds"
@@ -49,4 +50,23 @@ fn every_histogram_covers_the_longest_request() {
         }
     }
     assert!(too_short.is_empty(), "{too_short:#?}");
+}
+
+/// An estimate and the real value are in the same bucket.
+#[test]
+fn latency_estimates_are_within_a_quarter() {
+    for (name, from, until) in [
+        ("locklab_purchase_duration_seconds", 0.0001, WAIT + DELAY),
+        ("locklab_lock_wait_seconds", 0.01, 15.0),
+        ("locklab_retry_policy_wait_seconds", 0.01, 15.0),
+        ("locklab_lock_hold_seconds", 0.01, 15.0),
+    ] {
+        let kind = exporter::definitions().find(|it| it.name == name).unwrap().kind;
+        let Kind::Histogram(bounds) = kind else { panic!("{name}") };
+        assert!(bounds[0] <= from, "{name}");
+        for &[lower, upper] in bounds.array_windows() {
+            let is_promised = upper > from && lower < until;
+            assert!(!is_promised || upper / lower < 1.2501, "{name}: {lower} to {upper}");
+        }
+    }
 }

@@ -367,10 +367,7 @@ mod tests {
         let mut store = TimeSeriesStore::default();
         let start = Instant::now();
         store.add(start, Scrape::default(), BTreeMap::new());
-        for (route, seconds) in [("/purchase", 0.07), ("/reset", 9.0)] {
-            let labels = [("http_route", route)];
-            def::HTTP_REQUEST_DURATION.histogram(exporter.registry(), &labels).record(seconds);
-        }
+        def::PURCHASE_DURATION.histogram(exporter.registry(), &[]).record(0.07);
         def::PURCHASE_RETRIES.counter(exporter.registry(), &[("lock", "safe")]).increment(1);
         let reading = Scrape::of(&exporter.render_overview());
         store.add(start + Duration::from_secs(1), reading, BTreeMap::new());

@@ -1,14 +1,12 @@
 //! Splits the traffic into runs, such as load tests and their phases. The charts mark where each
 //! run begins, and the events give its result.
 
-use tokio::time::{Duration, Instant};
+use tokio::time::Instant;
 
 use crate::http::ui::{format_thousands, live_data::time_series::TimeSeriesStore};
 use locklab_report::summary::short;
-use locklab_shop::shop::recent_runs::{RunCounts, RunSettings};
+use locklab_shop::shop::recent_runs::{RUN_GAP, RunCounts, RunSettings};
 
-/// A run without an ID ends if it is idle for longer than this.
-const RUN_GAP: Duration = Duration::from_millis(3_500);
 /// The markers of the latest runs. Numbers would be taken for those of a script's own phases.
 const MARKERS: &str = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 
@@ -75,7 +73,7 @@ impl Run<'_> {
 
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeMap;
+    use std::{collections::BTreeMap, time::Duration};
 
     use super::*;
     use crate::http::activity::{Activity, FleetActivity};
