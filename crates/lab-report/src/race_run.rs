@@ -4,7 +4,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::purchase_record::RunEntry;
-use locklab_shop::{outcome::Outcome, stock::ledger::Tally};
+use locklab_shop::{outcome::Outcome, reason::Failures, stock::ledger::Tally};
 
 /// A run: what happened in a race, and to each purchase.
 #[derive(Debug, Serialize)]
@@ -81,6 +81,16 @@ impl Run {
             audit,
             entries,
         }
+    }
+
+    /// Why purchases failed. Finding the product sold out is no failure.
+    pub(crate) fn reasons(&self) -> Failures {
+        self.entries.iter().filter_map(|entry| entry.reason).collect()
+    }
+
+    /// The units that were on sale, and that no purchase bought.
+    pub(crate) fn unsold(&self) -> u64 {
+        (self.initial_stock - self.sold).max(0) as u64
     }
 
     /// The retries of all purchases.

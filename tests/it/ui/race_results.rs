@@ -52,6 +52,30 @@ async fn lost_updates_are_a_result() {
     assert!(lanes.len() == 7 && labels.contains(&"gives up".to_owned()), "{lanes:?} {labels:?}");
 }
 
+/// How many buyers lose their lock depends on timing, so the card is compared with the report.
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_card_gives_the_failures_of_its_run() {
+    let browser = Browser::start().await;
+    let server = Server::start(&[]);
+    // Each holder's lease expires long before its write, so at most the last holder buys.
+    let report = run(&browser, &server, "lock=fenced&buyers=7&stock=3&work=2s&ttl=100ms").await;
+    let raced = &report["runs"][0];
+    let failed = list(raced, "entries").iter().filter(|it| it["reason"].is_string()).count();
+    let unsold = 3 - raced["sold"].as_u64().unwrap();
+    assert!(failed > 1 && unsold > 0, "{raced}");
+    let failures = browser.texts(".failures").await.concat();
+    assert!(failures.starts_with(&format!("{failed} of 7 buyers failed: ")), "{failures}");
+    assert!(failures.contains(" lease expired") && failures.contains(&format!(". {unsold} unit")));
+    let verdict = browser.texts(".result > .not-passed").await.concat();
+    assert!(verdict.starts_with(&format!("{failed} buyers ")), "{verdict}");
+    browser.assert_usable("a card with failures").await;
+
+    run(&browser, &server, "lock=safe&buyers=7&stock=3&work=100ms&ttl=10s").await;
+    assert!(browser.texts(".failures").await.is_empty());
+    assert!(browser.texts(".why").await[0].contains("3 of 7 buyers bought, and 4 found"));
+}
+
 #[tokio::test]
 #[ignore = "slow"]
 async fn a_cancelled_race_keeps_its_finished_runs() {

@@ -19,7 +19,7 @@ use locklab_report::{
     sentence::capitalized,
     timeline::{SOLD, TOO_MUCH, duration},
 };
-use locklab_shop::{mistake::Mistake, outcome::Outcome, strategy::StrategyId};
+use locklab_shop::{mistake::Mistake, reason::Reason, strategy::StrategyId};
 
 /// The width of a timeline that has another one beside it, in pixels.
 const TIMELINE_WIDTH: i32 = 556;
@@ -135,10 +135,32 @@ impl<'a> StrategyRace<'a> {
         self.part.locks.values().copied().max().or(deadlock)
     }
 
-    /// How many buyers gave up while there was still stock.
-    fn gave_up(&self) -> u64 {
-        let run = self.run.filter(|run| run.sold < run.initial_stock);
-        run.map_or(0, |run| (run.count(Outcome::Busy) + run.count(Outcome::Conflict)) as u64)
+    /// How many buyers failed while there was still stock, and how, if any did.
+    fn failed_beside_stock(&self) -> Option<String> {
+        let failures = self.run.filter(|run| run.unsold() > 0)?.reasons();
+        let how = match failures.ranked()[..] {
+            [] => return None,
+            [(Reason::LockBusy | Reason::Conflict, _)] => "gave up",
+            [(Reason::LeaseExpired, _)] => "lost the lock",
+            _ => "failed",
+        };
+        Some(format!("{} {how}", counted(failures.total() as u64, "buyer", "buyers")))
+    }
+
+    /// The failed buyers by reason, and the stock that they left unsold.
+    fn failures(&self) -> Html {
+        let failed = self.run.map(|run| (run, run.reasons())).filter(|(_, it)| it.total() > 0.0);
+        html! {
+            @if let Some((run, failures)) = failed {
+                p.failures {
+                    (failures.total()) " of " (counted(run.entries.len() as u64, "buyer", "buyers"))
+                    " failed: " (failures) "."
+                    @if run.unsold() > 0 {
+                        " " (counted(run.unsold(), "unit", "units")) " stayed unsold."
+                    }
+                }
+            }
+        }
     }
 
     /// The worst check that did not pass. A good outcome then proves nothing.
@@ -217,7 +239,7 @@ impl<'a> StrategyRace<'a> {
                         @if view == View::Report { small { (prose(&sentence(&self.part.title))) } }
                     }
                     p.result { strong class=(class) { (verdict) } (self.count()) }
-                    div { (self.figures(duration_ns)) }
+                    div { (self.failures()) (self.figures(duration_ns)) }
                 }
                 div.how {
                     p.why {
@@ -270,7 +292,8 @@ impl<'a> StrategyRace<'a> {
             return ("wrong", "Locked forever".to_owned());
         }
         let Some(outcome) = self.outcome() else {
-            return ("not-passed", "Not measured".to_owned());
+            let verdict = self.failed_beside_stock();
+            return ("not-passed", verdict.unwrap_or_else(|| "Not measured".to_owned()));
         };
         let oversold = self.run.map_or(0, |run| run.units_oversold);
         if oversold > 0 {
@@ -280,7 +303,8 @@ impl<'a> StrategyRace<'a> {
             return (colour(outcome), capitalized(outcome.words()));
         }
         let is_unsafe = !self.strategy.definition().is_safe_on_many();
-        let (is_good, verdict) = match (self.unmet_check(), self.wait(), self.gave_up()) {
+        let (is_good, verdict) = match (self.unmet_check(), self.wait(), self.failed_beside_stock())
+        {
             (Some(Check { result: CheckResult::Failed, .. }), ..) => {
                 (false, "Unexpected result".to_owned())
             }
@@ -289,9 +313,7 @@ impl<'a> StrategyRace<'a> {
             (_, Some((wait, is_long)), _) => {
                 (!is_long && !self.is_deadlocked(), capitalized(&wait))
             }
-            (.., buyers @ 1..) => {
-                (false, format!("{} gave up", counted(buyers, "buyer", "buyers")))
-            }
+            (.., Some(failed)) => (false, failed),
             _ if is_unsafe => (false, "No oversell, but unsafe".to_owned()),
             _ => {
                 let retries = self.retries().filter(|_| outcome == LockOutcome::NoOversell);
