@@ -32,7 +32,7 @@ const LATE_CLIENTS = 10;
 const dropped = new Counter('dropped_iterations');
 /** The dropped arrivals that would have been sent if k6 had been on time. */
 const droppedByLateness = internal(new Counter('late_drops'));
-/** The share of the sent purchases that were late. */
+/** The share of the arrivals for which k6 was late. */
 const late = internal(new Rate('late_arrivals'));
 const lateBy = internal(new Gauge('arrival_delay', true));
 /** The purchases per second that are offered now, by all machines. */
@@ -88,6 +88,7 @@ class Stream {
       if (Math.round(rate) !== shownRate) offeredRate.add(shownRate = Math.round(rate));
       const delayMs = 1000 * (elapsed() - timeS);
       const isLate = delayMs > Math.max(LATE_MS, 1000 * LATE_CLIENTS / rate);
+      late.add(isLate);
       if (isLate) lateBy.add(delayMs);
       if (this.inFlight < this.limit) this.send({ turn, timeS }, isLate);
       else this.drop(isLate);
@@ -99,7 +100,6 @@ class Stream {
    * @param {boolean} isLate
    */
   async send(arrival, isLate) {
-    late.add(isLate);
     this.inFlight += 1;
     if (isLate) this.lateInFlight += 1;
     await this.client(arrival);

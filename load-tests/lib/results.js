@@ -47,8 +47,8 @@ function lateGenerator(metrics) {
   return {
     cause: 'generator',
     name: 'the load generator',
-    lateness: `k6 sent ${percent(statistic(metrics, 'late_arrivals', {}, 'rate'))} of its purchases late` +
-      `${causedDrops ? `, and dropped ${counted(drops, 'arrival')}` : ''}`,
+    lateness: `k6 was late for ${percent(statistic(metrics, 'late_arrivals', {}, 'rate'))} of its arrivals` +
+      `${causedDrops ? `, and dropped ${drops}` : ''}`,
     evidence: `k6 fell up to ${Math.round(statistic(metrics, 'arrival_delay', {}, 'max'))} ms behind its schedule, and sent the ` +
       'overdue purchases in bursts. So the latencies and the failures of this run are partly its own.',
     advice: 'Give k6 more CPU or a machine of its own, split the load with --execution-segment, or lower the rate.',

@@ -38,8 +38,9 @@ const latencySamples = internal(new Counter('latency_samples'));
 
 /** @returns {{percentile: string, limitMs: number}[]} */
 function typedLimits() {
-  const limits = ['95', '99'].map((percentile) => ({ percentile, limitMs: wholeNumber(`P${percentile}_MS`, 1, 1, REQUEST_TIMEOUT_MS) }));
-  return limits.filter(({ percentile }) => isSet(`P${percentile}_MS`));
+  const given = { 95: wholeNumber('P95_MS', 1, 1, REQUEST_TIMEOUT_MS), 99: wholeNumber('P99_MS', 1, 1, REQUEST_TIMEOUT_MS) };
+  const typed = Object.entries(given).filter(([percentile]) => isSet(`P${percentile}_MS`));
+  return typed.map(([percentile, limitMs]) => ({ percentile, limitMs }));
 }
 
 /**

@@ -54,7 +54,7 @@ const REASONS = {
   purchase_latency: (time, threshold) => `latency missed ${threshold} with ${ms(time, ' ms') ?? 'n/a'}`,
   slow_purchases: (n) => counted(n, 'slow purchase'),
   dropped_iterations: (n) => counted(n, 'dropped arrival'),
-  late_arrivals: (ratio) => `k6 sent ${percent(ratio)} of its purchases late`,
+  late_arrivals: (ratio) => `k6 was late for ${percent(ratio)} of its arrivals`,
   units_sold: (n) => `${n ?? 'none'} sold`,
   checks: (ratio, _, { checks }) => {
     const names = checks.filter(({ fails }) => fails > 0).map(({ name }) => `"${name}"`);

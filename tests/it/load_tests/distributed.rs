@@ -64,7 +64,7 @@ async fn a_rate_is_shared_by_two_machines() {
     let start = now() + 20;
     let start_at = format!("START_AT={start}");
     let load = ["RATE=10", "DURATION=4s", "VUS=50", "P95_MS=60000", "P99_MS=60000", "TTL=60s"];
-    let load = [&common[..], &load, &[&start_at, "ARRIVALS=even"]].concat();
+    let load = [&common[..], &load, &[&start_at, "ARRIVALS=even", "WAIT=50s"]].concat();
     drop(cpu);
     for run in both(&server.url, "high-load-test.js", &load).await {
         run.assert_exit_code(0);

@@ -134,7 +134,8 @@ async fn a_late_generator_fails_the_run_and_blames_only_itself() {
         let sold = r#"locklab_purchases_total{lock="safe",outcome="sold"}"#;
         let sells = until("it sells", async || server.metric(sold).await > 0.0);
         let run = stalled(&server.url, script, sells).await.assert_crossed("late_arrivals");
-        let run = run.assert_verdict("INCONCLUSIVE: k6 sent ").assert_output("Give k6 more CPU");
+        let run =
+            run.assert_verdict("INCONCLUSIVE: k6 was late ").assert_output("Give k6 more CPU");
         assert_eq!(run.report["bottleneck"], "generator", "{}", run.text);
         assert_eq!(run.report["locklab_bound"], false, "{}", run.text);
         run.report

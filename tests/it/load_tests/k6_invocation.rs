@@ -119,7 +119,7 @@ async fn run_without_purchases_fails() {
         k6(&stub.url, "breakpoint-test.js", &ramp),
         k6(&stub.url, "spike-test.js", &flat)
     );
-    breakpoint.assert_crossed("iterations");
+    breakpoint.assert_crossed("purchases");
     spike.assert_crossed("purchases{phase:before}");
 }
 
