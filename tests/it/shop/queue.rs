@@ -129,6 +129,19 @@ async fn queue_length_limit_is_exact() {
     assert!(reply.text.contains("(2 ahead)"), "{}", reply.text);
 }
 
+/// The work of an order does not lengthen its own time in the queue.
+#[tokio::test]
+async fn slow_order_behind_quick_ones_is_admitted() {
+    let (redis, server) = Redis::with_server(&[]).await;
+    server.reset("p", 9).await;
+    let () = redis.send(&["SET", "lock:p", "a stranger"]).await;
+    for (delay, length) in [("1ms", 1), ("1ms", 2), ("40s", 3)] {
+        server.begin(&format!("/purchase?product=p&lock=queue&wait=60s&delay={delay}"));
+        let is_queued = async || redis.send::<i64>(&["LLEN", "locklab:queue:p"]).await == length;
+        until("the order is queued", is_queued).await;
+    }
+}
+
 /// Who could not be served before its wait is over is not let in either.
 #[tokio::test]
 async fn ticket_that_would_time_out_is_rejected() {
@@ -142,11 +155,10 @@ async fn ticket_that_would_time_out_is_rejected() {
             redis.send::<i64>(&["LLEN", "locklab:queue:p"]).await == 1
         })
         .await;
-        let rejected = server.post(&format!("{buy}&wait=500ms")).await.with_status(429);
-        assert!(rejected.text.contains("in the queue as 1 × `delay`"), "{}", rejected.text);
-        // The estimate uses the purchase's own delay: a quick one is admitted, and times out.
+        // Its own work is short, but that of the order ahead is not.
         let quick = "/purchase?product=p&lock=queue&delay=1ms&wait=500ms";
-        server.post(quick).await.with_status(200).assert_outcome("busy");
+        let rejected = server.post(quick).await.with_status(429);
+        assert!(rejected.text.contains("as 1 × the mean `delay`"), "{}", rejected.text);
         redis.release("p").await;
     };
     server.post_while(&format!("{buy}&wait=60s"), second).await.assert_outcome("sold");

@@ -30,6 +30,7 @@
 
 mod consumer;
 mod full_queues;
+mod mean_work;
 mod redis_clock;
 mod tickets;
 
@@ -46,6 +47,7 @@ use tracing::Instrument;
 use self::{
     consumer::Consumers,
     full_queues::FullQueues,
+    mean_work::MeanWork,
     redis_clock::RedisClock,
     tickets::{Enqueued, Entry, Ticket, Tickets},
 };
@@ -67,6 +69,7 @@ use crate::{
 };
 use locklab_locks::{
     clients::{redis::RedisClient, subscription::Subscription},
+    duration::TIME_MAX,
     error::BackendError,
     step::Step,
     token::OwnerToken,
@@ -89,6 +92,7 @@ pub struct Queue {
     tickets: Tickets,
     consumers: Arc<Consumers>,
     full_queues: FullQueues,
+    mean_work: MeanWork,
     acknowledgements: Arc<Semaphore>,
 }
 
@@ -142,7 +146,14 @@ impl Queue {
         );
         let consumers = Consumers::new(dependencies, tickets.clone());
         let acknowledgements = Arc::new(Semaphore::new(ACKNOWLEDGEMENTS_MAX));
-        Self { redis, tickets, consumers, full_queues: FullQueues::default(), acknowledgements }
+        Self {
+            redis,
+            tickets,
+            consumers,
+            full_queues: FullQueues::default(),
+            mean_work: MeanWork::default(),
+            acknowledgements,
+        }
     }
 
     async fn purchase(
@@ -184,7 +195,9 @@ impl Queue {
     ) -> Result<StoredResult, Failure> {
         let failed = failed_at(Step::Enqueue);
         let item = &order.items[0];
-        let is_full = |length| self.tickets.is_full(length, order);
+        let counted = self.mean_work.join(&item.product, order.delay.min(TIME_MAX));
+        let mean_work = counted.mean_ahead;
+        let is_full = |length| self.tickets.is_full(length, mean_work, order.patience.wait);
         let reservation =
             self.full_queues.reserve(&item.product, is_full).map_err(Failure::QueueFull)?;
         let key = key(order, stock).await?;
@@ -201,7 +214,7 @@ impl Queue {
         let waiting = self.consumers.join(&item.product, order.ttl, order.delay);
         let ticket = Ticket::new(key.clone(), order);
         let (enqueued, is_unique) =
-            match self.enqueue(order, &ticket, order.patience.wait, observer).await {
+            match self.enqueue(order, &ticket, mean_work, order.patience.wait, observer).await {
                 Ok(enqueued) => enqueued,
                 Err(failure) => {
                     drop(reservation);
@@ -256,7 +269,8 @@ impl Queue {
             }
             let left = deadline.saturating_duration_since(Instant::now());
             if entry.is_none()
-                && let Ok((enqueued, _)) = self.enqueue(order, &ticket, left, observer).await
+                && let Ok((enqueued, _)) =
+                    self.enqueue(order, &ticket, mean_work, left, observer).await
             {
                 (entry, clock) = enqueued.unzip();
             }
@@ -345,13 +359,14 @@ impl Queue {
         &self,
         order: &Order,
         ticket: &Ticket,
+        mean_work: Duration,
         wait: Duration,
         observer: Option<&WaitObserver<'_>>,
     ) -> Result<(Option<(Entry, RedisClock)>, bool), Failure> {
         let mut may_be_enqueued = false;
         for _ in 0..ENQUEUES_MAX {
             let product = &order.items[0].product;
-            let enqueued = self.tickets.enqueue(product, ticket, wait).await;
+            let enqueued = self.tickets.enqueue(product, ticket, mean_work, wait).await;
             match order.faults.reply(Step::Enqueue, enqueued) {
                 Ok(Enqueued::Waiting(entry, ahead, clock)) => {
                     if let Some(observer) = observer.filter(|_| ahead > 0) {

@@ -147,8 +147,8 @@ pub enum Failure {
     #[error(
         "the queue is too long ({0} ahead). Either the queue has reached --queue-max, or this \
          request would queue for longer than its `wait` parameter allows. Locklab estimates the \
-         time in the queue as {0} × `delay`. Retry later, or send a longer \
-         `wait`"
+         time in the queue as {0} × the mean `delay` of the orders ahead. Retry later, or send a \
+         longer `wait`"
     )]
     QueueFull(u64),
     /// The idempotency key was used before, for a different order.

@@ -27,8 +27,8 @@ use locklab_locks::{
     fault::{Fault, FaultMetrics, Faults},
 };
 
-/// KEYS: queue. ARGV: ticket, how many tickets may wait, how long the request waits and how long
-/// its work takes, in ms. Returns how many tickets wait before this one, when this one expires
+/// KEYS: queue. ARGV: ticket, how many tickets may wait, how long the request waits, and the mean
+/// work of a ticket, in ms. Returns how many tickets wait before this one, when this one expires
 /// unless it was rejected, and the time in µs. The list itself expires with its last ticket, so a
 /// queue without a consumer is removed.
 ///
@@ -200,14 +200,13 @@ impl Tickets {
 
     /// Whether [`Self::enqueue`] would reject an order if `length` tickets were waiting.
     #[must_use]
-    pub fn is_full(&self, length: u64, order: &Order) -> bool {
+    pub fn is_full(&self, length: u64, mean_work: Duration, wait: Duration) -> bool {
         length >= u64::from(self.capacity)
-            || u128::from(length) * order.delay.as_micros() > order.patience.wait.as_micros()
+            || u128::from(length) * mean_work.as_micros() > wait.as_micros()
     }
 
     /// Enqueues a ticket, unless the queue is full. It also counts as full if the tickets before
-    /// this one could not be served within `wait`, assuming that each takes as much work as this
-    /// one.
+    /// this one could not be served within `wait`, if each takes `mean_work`.
     ///
     /// # Errors
     /// [`BackendError::Unknown`]: the ticket may be in the queue.
@@ -215,12 +214,13 @@ impl Tickets {
         &self,
         product: &Product,
         ticket: &Ticket,
+        mean_work: Duration,
         wait: Duration,
     ) -> Result<Enqueued, BackendError> {
         let ticket_text = serde_json::to_string(ticket).map_err(refused)?;
         let mut join = ScriptCall::of(&ENQUEUE, 1);
         join.arg(self.queue(product)).arg(&ticket_text).arg(self.capacity);
-        join.arg(wait.as_millis() as u64).arg(ticket.delay_us as f64 / 1_000.0);
+        join.arg(wait.as_millis() as u64).arg(mean_work.as_secs_f64() * 1e3);
         let sent_at = Instant::now();
         let (before, deadline, now_us): (u64, Option<String>, u64) =
             self.redis.script(Op::Enqueue, &join).await?;
