@@ -21,6 +21,7 @@ const EXTENSIONS = LOCKS.includes('redlock') ? wholeNumber('EXTENSIONS', 0, 0, 1
 /** Their locks do not expire while the holder lives, or works. */
 const RENEWED = [
   'mutex', 'watchdog', 'etcd', 'zookeeper', 'postgres-advisory', 'mysql-lock', 'postgres-row', 'mysql-row',
+  'postgres-skip-locked', 'mysql-skip-locked',
   ...(EXTENSIONS > 0 ? ['redlock'] : []),
 ];
 const VUS = wholeNumber('VUS', 5, 2, 1000);

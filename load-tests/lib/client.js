@@ -64,7 +64,7 @@ function lookAtEach(name, products, lock) {
     .map((response) => response.json());
 }
 
-/** The standard strategies, and then the added ones, which have `is_added`. */
+/** The built-in strategies, and then the user's own, which have `is_added`. */
 export function listStrategies() {
   const { strategies, added = [] } = look('strategies')[0].json();
   return [...strategies, ...added.map((it) => ({ ...it, is_added: true }))];

@@ -2,7 +2,7 @@
 // the settings that a summary states.
 
 import { UNIT_US, addNote, duration, isSet, markIneffective, oneOf, restrict, text, wholeNumber } from './config.js';
-import { STANDARD, isAdded } from './strategies.js';
+import { BUILT_IN, isAdded } from './strategies.js';
 import { unsupportedProblem } from './variable-names.js';
 
 /** What a loser may do (`retry=`). */
@@ -77,7 +77,7 @@ function readMaxRetries() {
  */
 function markIneffectiveUnder(locks, policies) {
   // This runs before the first request, so an added strategy is taken for a lock in Redis.
-  const kinds = locks.map((lock) => (isAdded(lock) ? STANDARD.safe : STANDARD[lock]));
+  const kinds = locks.map((lock) => (isAdded(lock) ? BUILT_IN.safe : BUILT_IN[lock]));
   const lacks = (...exclusions) => kinds.length > 0 && !kinds.some(([exclusion]) => exclusions.includes(exclusion));
   // These block without a retry: in the queue, for a row or for a connection.
   const blocks = kinds.some(([exclusion, store]) => exclusion === 'queue' || store !== 'redis');

@@ -8,8 +8,8 @@ import { list, listsOnly, markUnused, misnamedProblem, restrict, someOf, word } 
 import { abort } from './metrics.js';
 import { requireOwnOptions } from './run.js';
 
-/** The standard strategies, in the server's order, each with its `exclusion` and its `store`. */
-export const STANDARD = {
+/** The built-in strategies, in the server's order, each with its `exclusion` and its `store`. */
+export const BUILT_IN = {
   none: ['none', 'redis'],
   mutex: ['lease', 'redis'],
   naive: ['lease', 'redis'],
@@ -31,8 +31,13 @@ export const STANDARD = {
   'mysql-optimistic': ['version', 'mysql'],
   'postgres-atomic': ['atomic', 'postgres'],
   'mysql-atomic': ['atomic', 'mysql'],
+  'safe-postgres': ['lease', 'postgres'],
+  'safe-mysql': ['lease', 'mysql'],
+  'postgres-skip-locked': ['unit', 'postgres'],
+  'mysql-skip-locked': ['unit', 'mysql'],
+  'postgres-serializable': ['version', 'postgres'],
 };
-const KNOWN = Object.keys(STANDARD);
+const KNOWN = Object.keys(BUILT_IN);
 const NAME = /^[a-z][a-z0-9-]*$/;
 let chosen;
 let variable;

@@ -48,12 +48,12 @@ use stub_servers::{Purchase, Stub};
 async fn smoke_buys_once_under_every_strategy() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::full(&[]).await;
-    for strategy in Definition::standard() {
+    for strategy in Definition::built_in() {
         server.wait_until_available(strategy.name).await;
     }
     let run = k6(&server.url, "smoke-test.js", &["TTL=30s"]).await.assert_exit_code(0);
     assert!(
-        run.column("lock").into_iter().eq(Definition::standard().map(|strategy| strategy.name))
+        run.column("lock").into_iter().eq(Definition::built_in().map(|strategy| strategy.name))
     );
     assert!(run.column("purchases").iter().all(|purchases| **purchases == 1), "{}", run.text);
     k6(&server.url, "smoke-test.js", &["LOCKS=safe", "STOCK=0"])

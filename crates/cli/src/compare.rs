@@ -46,7 +46,7 @@ const BUYERS_MAX: u32 = 200;
 pub struct CompareArgs {
     /// Locking strategies to measure, separated by commas [default: all from none to mysql-atomic]
     #[arg(long, value_delimiter = ',', value_parser = StrategyFilter::Any.parser(),
-          default_values = StrategyId::standard().map(StrategyId::name), hide_default_value = true)]
+          default_values = StrategyId::built_in().map(StrategyId::name), hide_default_value = true)]
     pub lock: Vec<StrategyId>,
 
     /// Number of products. Each purchase picks one at random

@@ -50,7 +50,7 @@ pub struct LeaderArgs {
 impl LeaderArgs {
     /// The locks to elect leaders with, each once.
     pub fn locks(&self) -> impl Iterator<Item = StrategyId> {
-        let all = StrategyId::standard().filter(|id| ELECTION_STRATEGIES.contains(id));
+        let all = StrategyId::built_in().filter(|id| ELECTION_STRATEGIES.contains(id));
         all.filter(|id| self.lock.is_empty() || self.lock.contains(id))
     }
 }

@@ -37,7 +37,7 @@ pub struct NemesisArgs {
 
     /// Locking strategies to test, separated by commas [default: all from none to mysql-atomic]
     #[arg(long, value_delimiter = ',', value_parser = StrategyFilter::Any.parser(),
-          default_values = StrategyId::standard().map(StrategyId::name), hide_default_value = true)]
+          default_values = StrategyId::built_in().map(StrategyId::name), hide_default_value = true)]
     pub lock: Vec<StrategyId>,
 
     /// Faults to inject, separated by commas. Locklab injects each of these faults at least once.

@@ -135,7 +135,7 @@ impl OversellArgs {
     #[must_use]
     pub fn strategies(&self) -> Vec<StrategyId> {
         let mut strategies =
-            if self.all { StrategyId::standard().collect() } else { each_once(&self.lock) };
+            if self.all { StrategyId::built_in().collect() } else { each_once(&self.lock) };
         strategies.sort_by_key(|strategy| strategy.index());
         strategies
     }

@@ -80,7 +80,7 @@ mod tests {
 
     #[test]
     fn typos_and_guesses_suggest_a_strategy() {
-        let names: Vec<&str> = StrategyId::standard().map(|id| id.name()).collect();
+        let names: Vec<&str> = StrategyId::built_in().map(|id| id.name()).collect();
         for &name in &names {
             assert_eq!(suggest(&name.to_uppercase().replace('-', "_"), &names), Some(name));
         }

@@ -142,6 +142,17 @@ impl RetryOptions {
         self.gone.run_until_cancelled(backoff).await
     }
 
+    /// Sleeps before retry number `retry` (from 0), for a caller that has a loop of its own. False
+    /// if the policy allows no further retry. Internal to Locklab.
+    #[doc(hidden)]
+    pub async fn before_retry(&self, retry: u32, deadline: Instant) -> bool {
+        let remaining = deadline.saturating_duration_since(Instant::now());
+        let delay = self.delay(retry, self.base, &mut self.rng()).min(remaining);
+        retry < self.retries()
+            && !remaining.is_zero()
+            && self.back_off(delay, deadline).await.is_some()
+    }
+
     fn retries(&self) -> u32 {
         if self.policy == RetryPolicy::None { 0 } else { self.max_retries }
     }

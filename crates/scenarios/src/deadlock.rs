@@ -60,6 +60,8 @@ impl DeadlockBreaker {
     fn of(strategy: StrategyId) -> Self {
         let definition = strategy.definition();
         match (definition.family(), definition.expected) {
+            // Each process finds a free unit.
+            _ if definition.locks_units() => Self::Nothing,
             (Family::LockFree, _) if definition.locks_rows() => Self::Database,
             (Family::LockFree, _) | (_, Expected::Oversells | Expected::ExactOnOneServer) => {
                 Self::Nothing

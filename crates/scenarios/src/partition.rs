@@ -76,7 +76,7 @@ fn fenced() -> impl Iterator<Item = StrategyId> {
         id.definition().family() == Family::Lock
             && id.definition().expected == Expected::ExactAlways
     };
-    StrategyId::standard().filter(is_fenced)
+    StrategyId::built_in().filter(is_fenced)
 }
 
 /// The error for a first buyer whose purchase ended before the step at which it should pause.

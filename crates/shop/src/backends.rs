@@ -263,6 +263,11 @@ impl Backends {
         if let Some(reason) = reason_for(store) {
             return Some(reason);
         }
+        if definition.locks_units()
+            && let Some(why) = self.database(store).and_then(|it| it.stock.refused_migration())
+        {
+            return Some(format!("{}: {}", definition.store.name(), lacks_unit_table(&why)));
+        }
         let uses_watch = definition.exclusion == Exclusion::Version && store == Backend::Redis;
         if uses_watch && let Some(why) = self.redis.reason_against_transactions() {
             return Some(format!(
@@ -285,4 +290,9 @@ impl Backends {
         // Locks of a database are held by sessions of another pool, which may be in another state.
         self.status_from(lock_backend, self.sessions(strategy)?.health()).reason
     }
+}
+
+/// Why SKIP LOCKED is unavailable on a database that has refused its migration.
+pub(crate) fn lacks_unit_table(refusal: &str) -> String {
+    format!("this strategy needs the table locklab_units: {refusal}")
 }

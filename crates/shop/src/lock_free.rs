@@ -1,4 +1,5 @@
-//! Strategies that need no lease: atomic updates, optimistic locking, row locks and a queue.
+//! Strategies that need no lease: atomic updates, optimistic locking, row locks, SKIP LOCKED and
+//! a queue.
 
 pub mod atomic;
 mod attempts;
@@ -7,6 +8,7 @@ pub mod optimistic;
 pub(crate) mod oversell_attribution;
 pub mod queue;
 pub mod rows;
+pub mod skip_locked;
 
 use std::sync::Arc;
 

@@ -43,6 +43,8 @@ pub enum Reason {
     Reset,
     /// The data store does not have the product.
     NotFound,
+    /// The product has been sold with SKIP LOCKED, and this strategy needs it reset.
+    NeedsReset,
     /// The idempotency key belongs to a running purchase, or to a different one.
     IdempotencyKey,
     /// An injected fault simulated a crash.
@@ -76,6 +78,7 @@ impl Reason {
             Self::BackendError => "backend error",
             Self::Reset => "product reset",
             Self::NotFound => "product not found",
+            Self::NeedsReset => "product needs a reset",
             Self::IdempotencyKey => "idempotency key in use",
             Self::Crashed => "injected crash",
             Self::Internal => "internal error",

@@ -10,31 +10,30 @@ use std::{
 use enum_map::Enum;
 
 pub use self::definition::Definition;
-use crate::{strategies::BUILT_IN, strategy::StrategyId};
+use crate::{strategies, strategy::StrategyId};
 
 /// The maximum number of your own strategies. Each is a label value of many metrics.
 const CUSTOM_MAX: usize = 16;
 
-/// The colours of strategies that specify none.
+/// The colours of added strategies.
 const COLOURS: [&str; 4] = ["#b5651d", "#64748b", "#8f6bb3", "#5c8a72"];
 
 /// Apart from [`ADDED`], because a definition reads its base before [`register`] runs.
-static STANDARD: LazyLock<Vec<Definition>> = LazyLock::new(|| {
-    let definitions = StrategyId::standard().zip(BUILT_IN);
-    definitions.map(|(id, define)| Definition { id, ..define() }).collect()
+static BUILT_IN: LazyLock<Vec<Definition>> = LazyLock::new(|| {
+    StrategyId::built_in().map(|id| Definition { id, ..strategies::define(id) }).collect()
 });
 
 /// Fixed at first use, so that every `StrategyMap` has a value for every strategy.
 static ADDED: OnceLock<Vec<Definition>> = OnceLock::new();
 
 fn added() -> &'static [Definition] {
-    ADDED.get_or_init(|| with_built_in(Vec::new()))
+    ADDED.get_or_init(Vec::new)
 }
 
 impl StrategyId {
     /// All strategies, in display order.
     pub fn all() -> impl Iterator<Item = Self> + Clone {
-        (0..Self::STANDARD + added().len()).map(Self::from_usize)
+        (0..Self::BUILT_IN + added().len()).map(Self::from_usize)
     }
 
     /// # Panics
@@ -43,7 +42,7 @@ impl StrategyId {
     pub fn definition(self) -> &'static Definition {
         match self {
             Self::Added(index) => &added()[usize::from(index)],
-            standard => &STANDARD[standard.index()],
+            built_in => &BUILT_IN[built_in.index()],
         }
     }
 
@@ -58,12 +57,12 @@ impl StrategyId {
 impl Definition {
     /// The definitions of [`StrategyId::all`].
     pub fn all() -> impl Iterator<Item = &'static Self> + Clone {
-        STANDARD.iter().chain(added())
+        BUILT_IN.iter().chain(added())
     }
 
-    /// The definitions of [`StrategyId::standard`].
-    pub fn standard() -> impl Iterator<Item = &'static Self> + Clone {
-        STANDARD.iter()
+    /// The definitions of [`StrategyId::built_in`].
+    pub fn built_in() -> impl Iterator<Item = &'static Self> + Clone {
+        BUILT_IN.iter()
     }
 }
 
@@ -85,15 +84,17 @@ impl fmt::Debug for RegisterError {
 /// Call it once, at the start of `main`. Locklab starts the same executable for `--servers` and for
 /// scenarios, so register the same strategies whatever the arguments and the environment are.
 ///
-/// If Locklab adds a strategy with one of your names, yours replaces it.
-///
 /// # Errors
 /// A definition is invalid, a name is taken, there are too many, or the lab is already in use.
 /// Nothing is registered then.
 pub fn register(custom: impl IntoIterator<Item = Definition>) -> Result<(), RegisterError> {
-    let custom = Vec::from_iter(custom);
+    let mut custom = Vec::from_iter(custom);
     validate(&custom).map_err(RegisterError)?;
-    ADDED.set(with_built_in(custom)).map_err(|_| {
+    for ((definition, index), colour) in custom.iter_mut().zip(0..).zip(COLOURS.iter().cycle()) {
+        definition.id = StrategyId::Added(index);
+        definition.colour = colour;
+    }
+    ADDED.set(custom).map_err(|_| {
         let reason = "the set of strategies is already in use. Call `register` only once, at the \
             start of `main`";
         RegisterError(reason.to_owned())
@@ -109,7 +110,7 @@ fn validate(custom: &[Definition]) -> Result<(), String> {
     }
     for (index, definition) in custom.iter().enumerate() {
         let name = definition.name;
-        let checked = if Definition::standard().any(|it| it.name == name) {
+        let checked = if Definition::built_in().any(|it| it.name == name) {
             Err("a built-in strategy has that name. Choose another name")
         } else if custom[..index].iter().any(|it| it.name == name) {
             Err("it is defined twice. Give each strategy its own name")
@@ -119,22 +120,6 @@ fn validate(custom: &[Definition]) -> Result<(), String> {
         checked.map_err(|reason| format!("cannot register the strategy {name:?}: {reason}"))?;
     }
     Ok(())
-}
-
-/// The added strategies: the built-in ones, and then the custom ones, each with its id and colour.
-fn with_built_in(custom: Vec<Definition>) -> Vec<Definition> {
-    let built_in = BUILT_IN[StrategyId::STANDARD..].iter();
-    let mut all = Vec::from_iter(built_in.map(|it| Definition { is_custom: false, ..it() }));
-    // Otherwise, each new built-in strategy would break the programs that already use its name.
-    all.retain(|built_in| custom.iter().all(|it| it.name != built_in.name));
-    all.extend(custom);
-    for ((definition, index), colour) in all.iter_mut().zip(0..).zip(COLOURS.iter().cycle()) {
-        definition.id = StrategyId::Added(index);
-        if definition.colour.is_empty() {
-            definition.colour = colour;
-        }
-    }
-    all
 }
 
 #[cfg(test)]
@@ -167,53 +152,22 @@ mod tests {
     }
 
     #[test]
-    fn a_custom_strategy_replaces_the_built_in_one_of_its_name() {
-        let all = with_built_in(vec![lock("safe-mysql", StrategyId::Safe)]);
-        let named = all.iter().filter(|it| it.name == "safe-mysql");
-        assert_eq!(Vec::from_iter(named.map(|it| it.is_custom)), [true]);
-    }
-
-    #[test]
     fn built_in_definitions_are_valid_and_distinct() {
-        let added = Vec::from_iter(BUILT_IN[StrategyId::STANDARD..].iter().map(|it| it()));
-        assert_eq!(validate(&added), Ok(()));
-    }
-
-    #[test]
-    fn standard_definitions_are_in_the_order_of_their_variants() {
-        use StrategyId::*;
-        let variants = [
-            (None, "none"),
-            (Mutex, "mutex"),
-            (Naive, "naive"),
-            (Safe, "safe"),
-            (Watchdog, "watchdog"),
-            (Fenced, "fenced"),
-            (Redlock, "redlock"),
-            (Etcd, "etcd"),
-            (Zookeeper, "zookeeper"),
-            (PostgresAdvisory, "postgres-advisory"),
-            (MysqlLock, "mysql-lock"),
-            (Layered, "layered"),
-            (Optimistic, "optimistic"),
-            (Atomic, "atomic"),
-            (Queue, "queue"),
-            (PostgresRow, "postgres-row"),
-            (MysqlRow, "mysql-row"),
-            (PostgresOptimistic, "postgres-optimistic"),
-            (MysqlOptimistic, "mysql-optimistic"),
-            (PostgresAtomic, "postgres-atomic"),
-            (MysqlAtomic, "mysql-atomic"),
-        ];
-        assert_eq!(Vec::from_iter(Definition::standard().map(|it| (it.id, it.name))), variants);
+        for definition in Definition::built_in() {
+            let Definition { id, name, colour, .. } = *definition;
+            assert_eq!(definition.validate(), Ok(()), "{name}");
+            assert_eq!(name.parse().ok(), Some(id), "two strategies are named {name}");
+            let alike = Definition::built_in().filter(|it| it.colour == colour).count();
+            assert!(alike == 1 && !colour.is_empty(), "{name} needs a colour of its own");
+        }
     }
 
     #[test]
     fn strategies_without_retries_ignore_the_retry_policy() {
-        let never = Definition::standard().filter(|it| !it.uses_retry_policy()).map(|it| it.name);
-        let listed =
-            "none atomic queue postgres-row mysql-row postgres-atomic mysql-atomic".split(' ');
-        assert!(never.eq(listed));
+        let never = Definition::built_in().filter(|it| !it.uses_retry_policy()).map(|it| it.name);
+        let listed = "none atomic queue postgres-row mysql-row postgres-atomic mysql-atomic \
+            postgres-skip-locked mysql-skip-locked";
+        assert!(never.eq(listed.split(' ')));
     }
 
     #[test]
@@ -224,7 +178,7 @@ mod tests {
 
     #[test]
     fn registration_after_first_use_is_rejected() {
-        assert_eq!(StrategyId::all().count(), BUILT_IN.len());
+        assert_eq!(StrategyId::all().count(), StrategyId::BUILT_IN);
         assert!(register([]).unwrap_err().to_string().contains("already in use"));
     }
 }

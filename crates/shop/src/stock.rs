@@ -14,7 +14,7 @@ pub mod stores;
 use std::collections::HashSet;
 
 use async_trait::async_trait;
-use futures_util::future::try_join;
+use futures_util::future::{BoxFuture, try_join};
 use tokio::{task, time::Duration};
 
 use crate::{
@@ -26,7 +26,7 @@ use crate::{
     },
     strategy::{StrategyId, server::Store},
 };
-use locklab_locks::{error::BackendError, token::OwnerToken};
+use locklab_locks::{error::BackendError, lock::WaitLimit, token::OwnerToken};
 
 /// The most units that a product can start with.
 pub const STOCK_MAX: u64 = 1_000_000_000;
@@ -71,6 +71,15 @@ pub enum WriteOutcome {
     /// An order with the same idempotency key has a stored result; nothing was written.
     Repeated(StoredResult),
 }
+
+/// The cause of a [`BackendError::Refused`]: a SKIP LOCKED strategy has moved stock out of the
+/// product's row, from which the other strategies sell.
+#[derive(Debug, Clone, thiserror::Error)]
+#[error(
+    "product {0} has been sold with SKIP LOCKED, which keeps its stock in one row per unit. Reset \
+     the product before you buy it with another strategy"
+)]
+pub struct SoldByUnit(pub Product);
 
 /// The input of a product's audit: its stock, ledger and history.
 #[derive(Debug, Clone)]
@@ -252,6 +261,18 @@ pub trait Stock: IdempotencyStore + Send + Sync {
         items: &[Item],
         key: Option<&IdempotencyRecord>,
     ) -> Result<WriteOutcome, BackendError>;
+
+    /// Like [`Self::take`], for a caller that waits for other clients until `limit`, in a store
+    /// that makes clients wait.
+    fn take_within<'a>(
+        &'a self,
+        _limit: WaitLimit<'a>,
+        order_id: &'a OwnerToken,
+        items: &'a [Item],
+        key: Option<&'a IdempotencyRecord>,
+    ) -> BoxFuture<'a, Result<WriteOutcome, BackendError>> {
+        self.take(order_id, items, key)
+    }
 
     /// Stops the sale of a product until its next reset: the store rejects every write. Meanwhile
     /// leases can be cleared, and a second holder let in, without two holders selling.

@@ -23,6 +23,8 @@ pub enum Exclusion {
     Lease,
     /// The database's lock on the product's row.
     Row,
+    /// The database's locks on one row for each unit, which other purchases skip.
+    Unit,
     /// A check at the write that the stock is unchanged.
     Version,
     /// One step that checks and decrements the stock.

@@ -75,6 +75,14 @@ async fn data_of_an_earlier_version_loads_intact() {
         let next = server.post(&format!("/purchase?product={product}&lock={lock}")).await;
         assert_eq!(next.assert_outcome("sold").json["stock_after"], 14);
     }
+    for store in ["postgres", "mysql"] {
+        let (product, lock) = (format!("s-{store}-row"), format!("{store}-skip-locked"));
+        let next = server.post(&format!("/purchase?product={product}&lock={lock}")).await;
+        assert_eq!(next.assert_outcome("sold").json["stock_after"], 13);
+        let audit = server.audit_for(&lock, &product).await;
+        assert_eq!([&audit["sold"], &audit["stock"]], [7, 13], "{audit}");
+        assert_eq!(audit["ok"], true, "{audit}");
+    }
 }
 
 /// During a rolling upgrade, a queue's consumer serves the tickets of both versions. Those of

@@ -74,17 +74,17 @@ async fn strategy_comparison_checks_guarantees() {
 async fn the_strategies_of_the_scripts_are_those_of_the_server() {
     let _cpu = reserve(Share::Core).await;
     let script = format!(
-        "import {{ STANDARD }} from '{ROOT}/load-tests/lib/strategies.js';
+        "import {{ BUILT_IN }} from '{ROOT}/load-tests/lib/strategies.js';
          export default () => {{}};
          export const handleSummary = () => (
-           {{ [__ENV.SUMMARY_JSON]: JSON.stringify(Object.entries(STANDARD)) }}
+           {{ [__ENV.SUMMARY_JSON]: JSON.stringify(Object.entries(BUILT_IN)) }}
          );"
     );
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("strategies.js");
     fs::write(&path, script).unwrap();
     let run = k6("http://127.0.0.1:1", path.to_str().unwrap(), &[]).await.assert_exit_code(0);
-    let expected = Definition::standard().map(|it| (it.name, (it.exclusion, it.store)));
+    let expected = Definition::built_in().map(|it| (it.name, (it.exclusion, it.store)));
     assert_eq!(run.report, json!(Vec::from_iter(expected)));
 }
 

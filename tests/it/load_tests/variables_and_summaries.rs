@@ -124,7 +124,7 @@ async fn unsuitable_server_is_reported() {
 async fn strategy_mismatch_with_the_server_is_reported() {
     let _cpu = reserve(Share::Core).await;
     let strategies: Vec<(&str, bool)> =
-        Definition::standard().map(|strategy| (strategy.name, true)).collect();
+        Definition::built_in().map(|strategy| (strategy.name, true)).collect();
     let fewer = Stub::start(&stub_response(&strategies[1..])).await;
     let run = k6(&fewer.url, "smoke-test.js", &[]).await.assert_exit_code(ABORTED);
     run.assert_output(&format!("this server has no strategy {}", strategies[0].0));
@@ -144,7 +144,7 @@ async fn strategy_mismatch_with_the_server_is_reported() {
 async fn unavailable_strategies_are_skipped() {
     let _cpu = reserve(Share::Core).await;
     let mut strategies: Vec<(&str, bool)> =
-        Definition::standard().map(|strategy| (strategy.name, true)).collect();
+        Definition::built_in().map(|strategy| (strategy.name, true)).collect();
     strategies[0].1 = false;
     let stub = Stub::start(&stub_response(&strategies)).await;
     let run = k6(&stub.url, "smoke-test.js", &["SUMMARY_HTML={folder}/it.html"])

@@ -28,9 +28,7 @@ fn locks() -> impl Iterator<Item = &'static Definition> {
 
 /// Whether the simulator can run a strategy.
 fn is_simulated(strategy: &Definition) -> bool {
-    !strategy.id.is_added()
-        && strategy.store == Store::Redis
-        && matches!(strategy.backend, Backend::Redis | Backend::Redlock)
+    strategy.store == Store::Redis && matches!(strategy.backend, Backend::Redis | Backend::Redlock)
 }
 
 /// Simultaneous purchases at one simulated process, which must all succeed with this policy.

@@ -6,7 +6,7 @@
 use locklab_shop::{
     outcome::Outcome::Sold,
     registry::Definition,
-    strategy::{Expected, StrategyId},
+    strategy::{Expected, StrategyId, server::Store},
 };
 
 use crate::support::{
@@ -57,7 +57,7 @@ contract! {
         is_exact_on_two_servers: on_two_servers,
         oversells_after_lease_expiry: after_lease_expiry,
     }
-    ExactWithinTtl: safe, redlock => {
+    ExactWithinTtl: safe, redlock, safe_postgres, safe_mysql => {
         sells_exactly_the_stock: on_one_server,
         is_exact_on_two_servers: on_two_servers,
         oversells_after_lease_expiry: after_lease_expiry,
@@ -99,7 +99,8 @@ contract! {
         rejects_a_stale_write: after_lease_expiry,
     }
     Exact: optimistic, atomic, postgres_row, mysql_row, postgres_optimistic, mysql_optimistic,
-        postgres_atomic, mysql_atomic => {
+        postgres_atomic, mysql_atomic, postgres_skip_locked, mysql_skip_locked,
+        postgres_serializable => {
         sells_exactly_the_stock: on_one_server,
         is_exact_on_two_servers: on_two_servers,
     }
@@ -143,31 +144,14 @@ async fn during_long_work(strategy: &Definition) {
     renew_during_long_work(&backends, &servers, strategy).await;
 }
 
-/// Added strategies need no entry in `contract!`.
-#[tokio::test]
-async fn added_strategies_keep_their_guarantees() {
-    let added = Vec::from_iter(StrategyId::all().filter(|it| it.is_added()));
-    assert!(!added.is_empty());
-    for strategy in added.into_iter().map(StrategyId::definition) {
-        on_one_server(strategy).await;
-        on_two_servers(strategy).await;
-        if strategy.has_lock() && strategy.expected != Expected::ExactOnOneServer {
-            after_lease_expiry(strategy).await;
-        }
-        if strategy.renews_leases {
-            during_long_work(strategy).await;
-        }
-    }
-}
-
 #[test]
 fn every_strategy_has_its_contract_tests() {
-    for strategy in StrategyId::standard().map(StrategyId::definition) {
+    for strategy in StrategyId::built_in().map(StrategyId::definition) {
         let module = strategy.name.replace('-', "_");
         let entry = (module.as_str(), strategy.expected);
         assert!(TESTED.contains(&entry), "add {entry:?} to `contract!`");
     }
-    assert_eq!(TESTED.len(), StrategyId::standard().count());
+    assert_eq!(TESTED.len(), StrategyId::built_in().count());
 }
 
 /// The next buyer acquires the lock during the work, and both sell the one unit. The receipt and
@@ -175,9 +159,9 @@ fn every_strategy_has_its_contract_tests() {
 #[tokio::test(start_paused = true)]
 async fn work_longer_than_the_ttl_oversells() {
     let past_ttl = [Expected::ExactWithinTtl, Expected::OversellsOrSticks];
-    for strategy in StrategyId::standard()
+    for strategy in StrategyId::built_in()
         .map(StrategyId::definition)
-        .filter(|it| past_ttl.contains(&it.expected))
+        .filter(|it| past_ttl.contains(&it.expected) && it.store == Store::Redis)
     {
         let name = strategy.name;
         let shops = SimulatedShops::with_stock(strategy.id, 1).await;

@@ -205,9 +205,9 @@ fn no_alert_recommends_what_is_already_in_use() {
     }
     let rows = section("TtlViolations").lines().filter_map(|line| line.split_once(" | "));
     let covered = rows.flat_map(|(strategies, _)| named_in(strategies).0);
-    let covered = covered.filter(|it| !it.id.is_added()).map(|it| it.name);
+    let covered = covered.map(|it| it.name);
     let has_lease = |it: &&Definition| (it.has_lock() || it.renews_leases) && it.name != "mutex";
-    let expected = Definition::standard().filter(has_lease).map(|it| it.name);
+    let expected = Definition::built_in().filter(has_lease).map(|it| it.name);
     assert_eq!(BTreeSet::from_iter(covered), BTreeSet::from_iter(expected));
 }
 

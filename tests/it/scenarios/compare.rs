@@ -230,7 +230,7 @@ async fn text_fits_a_terminal() {
 fn bad_input_lists_the_valid_values() {
     let error_of = |arguments: &[&str]| usage_error(&[&["compare"], arguments].concat());
     let locks = error_of(&["--lock", "safe,sfe"]);
-    assert!(StrategyId::standard().all(|it| locks.contains(it.name())), "{locks}");
+    assert!(StrategyId::built_in().all(|it| locks.contains(it.name())), "{locks}");
     let policies = error_of(&["--retry", "patiently"]);
     assert!(RetryPolicy::VARIANTS.iter().all(|it| policies.contains(it.name())), "{policies}");
     assert!(error_of(&["--duration", "1ms"]).contains("from 50ms to 20s"));

@@ -203,7 +203,7 @@ async fn assert_all_behave_as_registered(processes: &str) {
     let flags = ["oversell", "--all", "--concurrency=12", "--delay=50ms", "--processes", processes];
     let report = expected_report(&flags).await;
     let runs = list(&report, "runs");
-    assert_eq!(runs.len(), locklab_shop::strategy::StrategyId::standard().count());
+    assert_eq!(runs.len(), locklab_shop::strategy::StrategyId::built_in().count());
     for run in runs {
         let pids: BTreeSet<_> =
             list(run, "entries").iter().map(|entry| entry["pid"].as_u64()).collect();

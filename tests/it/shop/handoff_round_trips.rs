@@ -118,7 +118,7 @@ fn release(requests: impl IntoIterator<Item = Request>) {
 }
 
 async fn units_sold(backends: &Backends, strategy: &Definition) -> usize {
-    let sql = format!("SELECT sold FROM locklab_products WHERE product = '{}'", strategy.name);
+    let sql = format!("SELECT COUNT(*) FROM locklab_orders WHERE product = '{}'", strategy.name);
     let sold: i64 = match strategy.store {
         Store::Redis => {
             backends.redis.send(&["HGET", &format!("ledger:{}", strategy.name), "sold"]).await

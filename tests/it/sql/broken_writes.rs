@@ -6,10 +6,7 @@ use locklab_shop::registry::Definition;
 use reqwest::{Method, Response};
 use serde_json::json;
 use sqlx::{AssertSqlSafe, Executor, MySqlConnection, PgConnection};
-use tokio::{
-    task::JoinHandle,
-    time::{self, Duration},
-};
+use tokio::task::JoinHandle;
 
 use crate::support::{
     locklab_server::{Reply, Server},
@@ -22,7 +19,7 @@ use crate::support::{
 const STOCK: i64 = 9;
 const QUANTITY: i64 = 2;
 /// Every cell of a database has a connection at the same time.
-const POOLS: [&str; 4] = ["--postgres-pool-size", "30", "--mysql-pool-size", "30"];
+const POOLS: [&str; 4] = ["--postgres-pool-size", "45", "--mysql-pool-size", "45"];
 
 type Pending = JoinHandle<reqwest::Result<Response>>;
 
@@ -103,8 +100,9 @@ impl Cell {
                 database.number(&sql).await
             };
             let sum = select("COALESCE(SUM(quantity), 0)", "locklab_orders").await;
-            let sold = select("sold", "locklab_products").await;
-            let fallen = select("initial - stock", "locklab_products").await;
+            let pooled = select("COUNT(*)", "locklab_units").await;
+            let sold = select("sold", "locklab_products").await - pooled;
+            let fallen = select("initial - stock", "locklab_products").await - pooled;
             if sold != sum || fallen != sum || ![0, QUANTITY].contains(&sum) {
                 let numbers = format!("sold {sold}, the stock fell by {fallen}, ledger {sum}");
                 violations.push(format!("{product}: {numbers}"));
@@ -161,20 +159,9 @@ impl Blocker {
 
 /// Waits until each purchase waits for a row, or has ended.
 async fn until_blocked(database: &Database, purchases: &[Pending]) {
-    let waiters = match database {
-        Database::Postgres(_) => {
-            "SELECT COUNT(*) FROM pg_stat_activity \
-             WHERE datname = current_database() AND wait_event_type = 'Lock'"
-        }
-        Database::MySql(_) => {
-            "SELECT COUNT(*) FROM information_schema.innodb_trx WHERE trx_state = 'LOCK WAIT'"
-        }
-    };
     until("every write waits for its row", async || {
-        // InnoDB caches its table until it has not been read for 100 ms.
-        time::sleep(Duration::from_millis(110)).await;
         let ended = purchases.iter().filter(|purchase| purchase.is_finished()).count();
-        database.number(waiters).await as usize + ended >= purchases.len()
+        database.lock_waiters().await as usize + ended >= purchases.len()
     })
     .await;
 }
@@ -235,21 +222,21 @@ async fn reset_during_the_wait(is_selected: fn(&Definition) -> bool) {
     .await;
 }
 
-/// The strategies whose message carries its own COMMIT.
-fn commits_in_one_message(strategy: &Definition) -> bool {
+/// The strategies that hold no lock before their write. Most send its COMMIT in the same message.
+fn writes_without_a_lock(strategy: &Definition) -> bool {
     !strategy.has_lock() && !strategy.locks_rows()
 }
 
 #[tokio::test]
 async fn write_without_a_lock_survives_a_connection_reset() {
-    reset_during_the_wait(commits_in_one_message).await;
+    reset_during_the_wait(writes_without_a_lock).await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn write_under_a_lock_survives_a_connection_reset() {
-    reset_during_the_wait(|strategy| !commits_in_one_message(strategy)).await;
+    reset_during_the_wait(|strategy| !writes_without_a_lock(strategy)).await;
 }
 
 /// The database reads each write only after Locklab has timed out and closed the connection. There

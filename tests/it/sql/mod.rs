@@ -16,6 +16,7 @@ mod privileges;
 mod row_locks;
 mod server_settings;
 mod session_locks;
+mod skip_locked;
 mod standby;
 mod table_growth;
 mod tls;

@@ -7,7 +7,7 @@ use locklab_shop::{
     product::Product,
     registry::Definition,
     stock::sql::{ReadMode, Transaction},
-    strategy::server::Store,
+    strategy::{StrategyId, server::Store},
 };
 use sqlx::{Connection, Executor};
 use tokio::time::{self, Duration, Instant};
@@ -83,7 +83,10 @@ async fn aba_change_is_a_conflict() {
 #[cfg(feature = "slow-tests")]
 async fn work_does_not_count_against_the_wait_timeout() {
     let backends = Backends::with_databases().await;
-    join_all(optimistic_strategies().map(async |&Definition { name: lock, store, .. }| {
+    // A SERIALIZABLE transaction keeps its connection.
+    let reconnecting =
+        optimistic_strategies().filter(|it| it.id != StrategyId::PostgresSerializable);
+    join_all(reconnecting.map(async |&Definition { name: lock, store, .. }| {
         let server = backends.server(&["--postgres-pool-size", "1", "--mysql-pool-size", "1"]);
         for product in ["p", "q"] {
             server.reset_for(lock, product, 1).await;
@@ -131,6 +134,33 @@ async fn last_attempts_error_is_reported() {
         let buy = format!("/purchase?product=p&lock={lock}&retry={retry}");
         let reply = server.post(&buy).await.assert_outcome("conflict");
         assert!(reply.text.contains(reason), "retry={retry}: {}", reply.text);
+    }
+}
+
+/// The victim of a deadlock is retried under its retry policy, whatever its strategy.
+#[tokio::test]
+async fn a_deadlock_victim_is_retried() {
+    let backends = Backends::with_postgres().await;
+    let server = backends.server(&[]);
+    server.reset_for("postgres-row", "p", 1).await;
+    let trigger = "CREATE SEQUENCE orders; \
+        CREATE FUNCTION deadlock() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN \
+            IF nextval('orders') <= 2 THEN RAISE 'a deadlock' USING ERRCODE = '40P01'; END IF; \
+            RETURN NEW; \
+        END $$; \
+        CREATE TRIGGER deadlock BEFORE INSERT ON locklab_orders \
+            FOR EACH ROW EXECUTE PROCEDURE deadlock()";
+    backends.postgres.run(trigger).await;
+    for Definition { name: lock, .. } in Definition::all().filter(|it| it.store == Store::Postgres)
+    {
+        server.reset_for(lock, "p", 1).await;
+        backends.postgres.run("ALTER SEQUENCE orders RESTART").await;
+        let buy = format!("/purchase?product=p&lock={lock}&ttl=60s&wait=60s");
+        let victim = server.post(&format!("{buy}&retry=none")).await.assert_outcome("conflict");
+        assert_eq!(victim.json["reason"], "deadlock", "{lock}");
+        let retried = server.post(&format!("{buy}&retry=fixed&base=1ms")).await;
+        assert_eq!(retried.assert_outcome("sold").json["retries"], 1, "{lock}");
+        assert_sold(&server.audit_for(lock, "p").await, 1);
     }
 }
 

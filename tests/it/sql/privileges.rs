@@ -71,6 +71,32 @@ async fn documented_privileges_are_minimal_and_sufficient() {
     .await;
 }
 
+/// After an upgrade, a user who may only use the earlier tables loses no strategy.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_refused_migration_disables_only_skip_locked() {
+    let redis = Redis::start().await;
+    join_all(both().await.map(async |(database, section)| {
+        let dump = match database {
+            Database::Postgres(_) => include_str!("../compat/upgrades/postgres.sql"),
+            Database::MySql(_) => include_str!("../compat/upgrades/mysql.sql"),
+        };
+        database.run(dump).await;
+        let (user, name) = create_user(&database, section).await;
+        database.run(&documented_statements(section, "GRANT SELECT", &user, &name)).await;
+        let server = locklab(&redis, &database, &database.url_of(&user));
+        assert_exact(&server, &format!("{}-row", database.name()), "1ms").await;
+        let lock = format!("{}-skip-locked", database.name());
+        let reason = expect_unavailable(&server, &lock).await;
+        assert!(reason.contains("locklab_units"), "{reason}");
+        let (_, grant) = reason.split_once(": GRANT ").unwrap();
+        database.run(&format!("GRANT {grant}")).await;
+        assert_exact(&server, &lock, "1ms").await;
+    }))
+    .await;
+}
+
 /// The documented statements delete a product with its orders, and nothing of another one.
 #[tokio::test]
 async fn the_documented_statements_delete_a_product() {

@@ -41,7 +41,8 @@ fn error(reply: &Reply) -> &str {
 async fn skipping_the_row_lock_oversells() {
     let backends = Backends::with_databases().await;
     let server = backends.server(&POOLS);
-    for Definition { name: lock, .. } in row_lock_strategies() {
+    let without_lease = native_sql_strategies().filter(|it| it.locks_rows() && !it.has_lock());
+    for Definition { name: lock, .. } in without_lease {
         server.reset_for(lock, "p", 1).await;
         let query = format!("product=p&lock={lock}&wait=60s");
         let first = server.hold(&format!("/purchase?{query}"), "work").await;
@@ -146,13 +147,46 @@ async fn a_wait_for_a_locked_row_times_out_in_the_database() {
         };
         harness.with_locked_rows(purchases).await;
         drop(clock);
-        for (definition, sold) in rows().zip(1..) {
+        // SKIP LOCKED comes last, because no other strategy sells after it.
+        let (units, others): (Vec<_>, Vec<_>) = rows().partition(|it| it.locks_units());
+        for (definition, sold) in others.into_iter().chain(units).zip(1..) {
             let receipt =
                 shop.purchase(&Order { strategy: definition.id, ..harness.order(&product) }).await;
             assert_eq!(receipt.outcome, Outcome::Sold, "{}: {receipt:?}", definition.name);
             assert_eq!(shop.tally(&product, store).await.unwrap().unwrap().sold, sold);
         }
     }
+}
+
+/// A purchase without a lock waits for its row, and for a connection, as long as `wait` says:
+/// longer than the timeout of a statement.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn wait_outlasts_the_sql_timeout() {
+    let product = Product::default();
+    join_all(SQL_STORES.map(async |store| {
+        let mut harness = LockHarness::for_store(store).await;
+        harness.shop().reset(&product, 9, Some(harness.strategy)).await.unwrap();
+        let timeout = Duration::from_secs(2);
+        harness.replace_sql_client(2, timeout).await;
+        let shop = harness.shop();
+        let atomic = native_sql_strategies()
+            .find(|it| it.store == store && it.steps.contains(&Step::Take))
+            .unwrap();
+        let orders = [(); 3].map(|()| {
+            let mut order = Order { strategy: atomic.id, ..harness.order(&product) };
+            order.patience.wait = Duration::from_secs(60);
+            order
+        });
+        let mut purchases = Box::pin(join_all(orders.iter().map(|order| shop.purchase(order))));
+        let early = harness.with_locked_rows(time::timeout(2 * timeout, &mut purchases)).await;
+        assert!(early.is_err(), "{early:?}");
+        for receipt in purchases.await {
+            assert_eq!(receipt.outcome, Outcome::Sold, "{}: {receipt:?}", atomic.name);
+        }
+    }))
+    .await;
 }
 
 /// A pause before the read is not also counted as a wait for the row: the parts of the purchase
@@ -302,7 +336,8 @@ async fn a_commit_without_a_reply_is_unknown() {
         };
         // As it goes over the wire, where READ COMMITTED is no COMMIT.
         let is_lock_free = !strategy.has_lock() && !strategy.locks_rows();
-        let commit = match (strategy.store, is_lock_free) {
+        let commits_alone = is_lock_free && strategy.id != StrategyId::PostgresSerializable;
+        let commit = match (strategy.store, commits_alone) {
             (Store::MySql, true) => "; COMMIT",
             (Store::MySql, false) => "\x03COMMIT",
             // The quantity, which only the write binds.
@@ -318,6 +353,10 @@ async fn a_commit_without_a_reply_is_unknown() {
         let dropped = format!("&fault=drop-reply@{step}");
         for (mode, fault) in [("on demand", dropped.as_str()), ("in the network", "")] {
             direct.reset_for(lock, "p", 2).await;
+            if strategy.locks_units() {
+                // The first purchase fills the pool, with a COMMIT of its own.
+                direct.post(&format!("{buy}&fault=crash@work")).await;
+            }
             if fault.is_empty() {
                 proxy.hold_reply_to(commit);
             }
@@ -334,7 +373,7 @@ async fn a_commit_without_a_reply_is_unknown() {
             // again.
             until("the history says that it is not known", async || {
                 let audit = server.audit_for(lock, "p").await;
-                audit["sold"] == 1 && audit["unknown"] == 1
+                audit["sold"] == 1 && audit["unknown"] == 1 + u64::from(strategy.locks_units())
             })
             .await;
             let audit = direct.audit_for(lock, "p").await;

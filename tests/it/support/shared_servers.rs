@@ -22,7 +22,7 @@ pub async fn servers(words: &[&str]) -> Option<Backends> {
     };
     let mut strategies: Vec<&Definition> = Definition::all().filter(is_named).collect();
     if strategies.is_empty() && words.contains(&"--all") {
-        strategies.extend(Definition::standard());
+        strategies.extend(Definition::built_in());
     }
     let needs = |backend: Backend| {
         strategies

@@ -7,6 +7,7 @@ use locklab_shop::{backends, metrics::exporter::Exporter, registry::Definition};
 use nix::sys::signal::Signal;
 use procfs::process::{Process, Task};
 use reqwest::StatusCode;
+use tokio::time::{self, Duration};
 
 use crate::support::{
     locklab_server::{Server, count},
@@ -97,6 +98,22 @@ impl Database {
             Self::Postgres(it) => it.fetch(&format!("SELECT CAST(({query}) AS BIGINT)")).await,
             Self::MySql(it) => it.fetch(&format!("SELECT CAST(({query}) AS SIGNED)")).await,
         }
+    }
+
+    /// How many statements wait for a row.
+    pub async fn lock_waiters(&self) -> i64 {
+        let waiters = match self {
+            Self::Postgres(_) => {
+                "SELECT COUNT(*) FROM pg_stat_activity \
+                 WHERE datname = current_database() AND wait_event_type = 'Lock'"
+            }
+            Self::MySql(_) => {
+                // InnoDB caches its table until it has not been read for 100 ms.
+                time::sleep(Duration::from_millis(110)).await;
+                "SELECT COUNT(*) FROM information_schema.innodb_trx WHERE trx_state = 'LOCK WAIT'"
+            }
+        };
+        self.number(waiters).await
     }
 
     /// Opens the client that Locklab's strategies use, through this proxy.

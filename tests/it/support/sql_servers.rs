@@ -15,7 +15,7 @@ use locklab_shop::{
     metrics::exporter::Exporter,
     registry::Definition,
     stock::sql::tables,
-    strategy::{Family, server::Store},
+    strategy::{Exclusion, Family, server::Store},
 };
 use std::sync::{Arc, LazyLock};
 
@@ -48,10 +48,9 @@ pub fn native_sql_strategies() -> impl Iterator<Item = &'static Definition> {
     })
 }
 
-/// Those of them that hold no lease, and keep rows locked from the read to the commit.
+/// Those of them that hold no lease, and keep the product's row locked from the read to the commit.
 pub fn row_lock_strategies() -> impl Iterator<Item = &'static Definition> {
-    native_sql_strategies()
-        .filter(|strategy| strategy.family() == Family::LockFree && strategy.locks_rows())
+    native_sql_strategies().filter(|strategy| strategy.exclusion == Exclusion::Row)
 }
 
 /// Starts a server that trusts every user.

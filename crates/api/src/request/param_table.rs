@@ -172,8 +172,8 @@ pub static WAIT: Parameter<Wait> = Parameter::new(
     "wait",
     Some("10s"),
     "The timeout for acquiring the lock. The request makes one final attempt at the deadline. With \
-     a row lock or `lock=queue`, the request blocks for at most this long. The default is `10s`. A \
-     number without a unit is in ms.",
+     a row lock, an atomic SQL update or `lock=queue`, the request blocks for at most this long. \
+     The default is `10s`. A number without a unit is in ms.",
 )
 .conditional_default();
 pub static BASE: Parameter<Wait> = Parameter::new(

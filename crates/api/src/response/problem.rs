@@ -142,6 +142,7 @@ impl Problem {
         media_type, UNSUPPORTED_MEDIA_TYPE, "unsupported-media-type", "The body is not JSON";
         race_under_way, CONFLICT, "race-under-way", "Another race is running";
         foreign_key, CONFLICT, "foreign-key", "The product's key is not Locklab's";
+        sold_by_unit, CONFLICT, "sold-by-unit", "The product needs a reset for this strategy";
         key_in_use, CONFLICT, "idempotency-key-in-use", "The purchase is still in progress";
         key_reused, UNPROCESSABLE_ENTITY, "idempotency-key-reused",
             "The Idempotency-Key was used for another purchase";
@@ -227,6 +228,7 @@ impl Problem {
         let mut problem = match (outcome, &receipt.failure) {
             (_, Some(Failure::Absent(product))) => Self::absent(product, Some(strategy)),
             (_, Some(failure @ Failure::QueueFull(_))) => Self::queue_full(failure.to_string()),
+            (_, Some(failure @ Failure::SoldByUnit(_))) => Self::sold_by_unit(failure.to_string()),
             (_, Some(failure @ Failure::KeyInUse)) => Self::key_in_use(failure.to_string()),
             (_, Some(failure @ Failure::KeyReused(_))) => Self::key_reused(failure.to_string()),
             // The cause names the missing backend, and no step was tried.
@@ -352,7 +354,10 @@ fn about(status: u16) -> &'static str {
         }
         401 => "Admin token required",
         404 => "Product not found",
-        409 => "A purchase with this Idempotency-Key is still in progress",
+        409 => {
+            "A purchase with this Idempotency-Key is still in progress, or the product has been sold \
+                with SKIP LOCKED, and needs a reset for this strategy"
+        }
         429 => "The queue is full, or the estimated waiting time exceeds `wait`. See Retry-After",
         422 => "The Idempotency-Key was used for another purchase",
         408 => "Request body timed out",

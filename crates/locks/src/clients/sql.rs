@@ -232,6 +232,14 @@ impl SqlClient {
         dropped.await.map(drop).map_err(error)
     }
 
+    /// Why only the tables of the first file of [`Tables`] are usable, and how to fix that. `None`
+    /// if all are. Internal to Locklab.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn refused_migration(&self) -> Option<Arc<str>> {
+        self.settings.refused_migration.read().as_ref().map(|(_, reason)| Arc::clone(reason))
+    }
+
     /// The kind of this database.
     #[must_use]
     pub fn dialect(&self) -> Dialect {

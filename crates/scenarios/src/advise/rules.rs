@@ -29,7 +29,7 @@ pub fn assessments(decision: &Decision) -> Vec<(StrategyId, Fit)> {
     let case = &decision.case;
     let rule = |row| assessment(case, row).and_then(|reason| after_failover(case, row, reason));
     let mut assessments: Vec<_> =
-        StrategyId::standard().map(|id| (id, rule(id.definition()))).collect();
+        StrategyId::built_in().map(|id| (id, rule(id.definition()))).collect();
     assessments.sort_by_key(|(id, assessment)| match assessment {
         Err(_) => (3, false),
         Ok(_) if decision.advice.strategy == Some(*id) => (0, false),
@@ -53,11 +53,18 @@ fn assessment(case: &Case, strategy: &Definition) -> Fit {
     if matches!(strategy.expected, Expected::Oversells | Expected::OversellsOrSticks) {
         return Err("It is unsafe, and can oversell.".to_owned());
     }
+    let guards_a_row = strategy.backend == Backend::Redis && strategy.store != Store::Redis;
+    if guards_a_row && case.is_job() && strategy.expected != Expected::ExactInLayers {
+        return Err("For a job, it is the same as the `safe` lock.".to_owned());
+    }
     if let Some(holders) = case.holders {
         return Err(format!("It is not a semaphore, so it cannot admit {holders} at once."));
     }
     if case.is_booking {
         return Err("It protects the stock in an existing row, not a new booking.".to_owned());
+    }
+    if case.calls_service() && strategy.locks_units() {
+        return Err("A rollback would free the unit, but not undo the external call.".to_owned());
     }
     if case.calls_service() && !is_atomic(strategy) {
         return Err(
@@ -103,8 +110,7 @@ fn after_failover(case: &Case, strategy: &Definition, reason: String) -> Fit {
 
 fn missing_backend(case: &Case, strategy: &Definition) -> Option<Backend> {
     // A lock can protect anything, so it needs only its lock service.
-    let needs_store =
-        strategy.family() == Family::LockFree || strategy.expected == Expected::ExactInLayers;
+    let needs_store = strategy.family() == Family::LockFree || strategy.store != Store::Redis;
     let store = needs_store.then(|| Backend::from(strategy.store));
     [strategy.backend].into_iter().chain(store).find(|backend| !case.has(*backend))
 }
@@ -118,6 +124,9 @@ fn without_lease(case: &Case, strategy: &Definition) -> Result<&'static str, &'s
         Err("It sells in one step, so your logic cannot run between the check and the sale.")
     } else if is_atomic(strategy) {
         Ok("It checks and updates the stock in one step, so requests do their work in parallel.")
+    } else if strategy.locks_units() {
+        Ok("With a row for each unit, `SKIP LOCKED` lets requests do their work in parallel. Each \
+            occupies a connection.")
     } else if strategy.locks_rows() {
         Ok("The lock and the write share a transaction. Each waiter occupies a connection.")
     } else if strategy.steps.contains(&Step::Enqueue) {

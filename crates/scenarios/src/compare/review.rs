@@ -62,6 +62,9 @@ pub fn demands(series: &Series) -> String {
         (Exclusion::Row, _) => {
             "read, work and write in one transaction, which keeps a connection for that time"
         }
+        (Exclusion::Unit, _) => {
+            "keep one row per unit, and a connection during the work of each purchase"
+        }
         (Exclusion::Queue, _) => "hand each order to one consumer per product, and await its reply",
         (_, Expected::ExactWhileRenewed) => {
             "take the lock for every write, renew it in the background, and stop if it is lost"

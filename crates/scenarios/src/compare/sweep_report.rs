@@ -61,7 +61,7 @@ pub fn of(
     let verdict = ranking.verdict().filter(|it| all.len() > 1 && it.first.highest().is_some());
     if let Some(verdict) = verdict {
         // The default of --lock begins with no choice of the user.
-        let is_chosen = !args.lock.iter().copied().eq(StrategyId::standard());
+        let is_chosen = !args.lock.iter().copied().eq(StrategyId::built_in());
         let baseline = all.iter().find(|it| is_chosen && it.lock == args.lock[0]);
         sentences.extend(baseline.and_then(|it| review::gain(*axis, &verdict, it)));
         sentences.push(review::demands(verdict.first));

@@ -77,7 +77,9 @@ impl Race {
     /// no lock to test.
     pub fn is_contended(&self, Purchases { entries, contended, .. }: &Purchases) -> bool {
         let definition = self.lock.definition();
-        let is_atomic = !self.lock.definition().has_waiters() && !definition.uses_retry_policy();
+        let is_atomic = !definition.has_waiters()
+            && !definition.uses_retry_policy()
+            && !definition.locks_units();
         let is_rejected = |it: &RunEntry| it.retries > 0 || it.outcome == Outcome::Conflict;
         // A purchase cannot see that it waits in a backend for one of another process.
         let waits_unseen = self.processes > 1
@@ -89,7 +91,7 @@ impl Race {
             spans.array_windows().any(|[one, next]| next.0 < one.1)
         };
         let has_met = *contended > 0 || entries.iter().any(is_rejected);
-        is_atomic || has_met || waits_unseen && overlap()
+        is_atomic || has_met || (waits_unseen || definition.locks_units()) && overlap()
     }
 
     /// What a buyer orders in this race.

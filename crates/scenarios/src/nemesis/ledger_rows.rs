@@ -13,15 +13,19 @@ use locklab_shop::{
 /// The timeout of one query, including its connection.
 const QUERY_TIMEOUT: Duration = Duration::from_secs(5);
 
-const POSTGRES: &str = "SELECT sold, (SELECT CAST(COALESCE(SUM(quantity), 0) AS BIGINT) \
+const POSTGRES: &str = "SELECT \
+    sold - (SELECT COUNT(*) FROM locklab_units u WHERE u.product = p.product), \
+    (SELECT CAST(COALESCE(SUM(quantity), 0) AS BIGINT) \
     FROM locklab_orders o WHERE o.product = p.product) FROM locklab_products p WHERE product = $1";
-const MYSQL: &str = "SELECT sold, (SELECT CAST(COALESCE(SUM(quantity), 0) AS SIGNED) \
+const MYSQL: &str = "SELECT \
+    sold - (SELECT COUNT(*) FROM locklab_units u WHERE u.product = p.product), \
+    (SELECT CAST(COALESCE(SUM(quantity), 0) AS SIGNED) \
     FROM locklab_orders o WHERE o.product = p.product) FROM locklab_products p WHERE product = ?";
 
-/// The units that a product has sold according to its two tables, at one instant.
+/// The units that a product has sold according to its tables, at one instant.
 #[derive(Debug, Clone, Copy)]
 pub struct UnitsSold {
-    /// The counter `locklab_products.sold`.
+    /// The counter `locklab_products.sold`, without the units that wait in `locklab_units`.
     pub counter: i64,
     /// The sum of the quantities in `locklab_orders`.
     pub orders: i64,

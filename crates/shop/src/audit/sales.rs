@@ -9,6 +9,7 @@
 //! - A purchase that retries is checked against its last read before the write.
 //! - An atomic sale has no gap between read and write. It records no read, and is not checked here.
 //!   So a strategy whose write does not depend on its read must not record the read.
+//! - Under SKIP LOCKED, the numbers are those of unit rows. No two sales may have the same.
 
 use std::collections::HashMap;
 
@@ -105,7 +106,8 @@ fn reconcile(tally: &Tally, traces: &Traces<'_>, sales: &[OrderSale<'_, '_>]) ->
     }
     // The ledger only counts up, so the highest count in the history also shows lost sales, even if
     // the history no longer has those sales themselves.
-    let highest = sales.last().map_or(0, |last| last.sale.sold);
+    let counted = sales.iter().rev().find(|sold| !is_of_unit_rows(&sold.sale));
+    let highest = counted.map_or(0, |last| last.sale.sold);
     let lost = confirmed.max(highest).saturating_sub(tally.sold).max(0);
     (lost, tally.sold.saturating_sub(confirmed + possible).max(0))
 }
@@ -125,7 +127,8 @@ fn duplicate_sales(traces: &Traces<'_>, sales: &[OrderSale<'_, '_>]) -> Vec<Stri
     // The sale that reaches furthest is kept, because a big sale can cover several small ones.
     let mut furthest: Option<&OrderSale<'_, '_>> = None;
     for sold in sales {
-        let before = first_unit(&sold.sale);
+        let is_scattered = sold.sale.quantity > 1 && is_of_unit_rows(&sold.sale);
+        let before = if is_scattered { sold.sale.sold - 1 } else { first_unit(&sold.sale) };
         match furthest {
             Some(other)
                 if other.sale.sold > before && other.trace.order_id != sold.trace.order_id =>
@@ -219,6 +222,12 @@ fn rolled_back(tally: &Tally, sales: &[OrderSale<'_, '_>]) -> Vec<bool> {
     }
     rolled_back.reverse();
     rolled_back
+}
+
+/// Whether the sale's number is that of its last unit, and not a count: units with lower numbers
+/// may be unsold, or belong to other orders.
+fn is_of_unit_rows(sale: &ConfirmedSale<'_>) -> bool {
+    sale.origin.lock.parse::<StrategyId>().is_ok_and(|it| it.definition().locks_units())
 }
 
 /// The units that were sold before this sale.

@@ -10,6 +10,7 @@
 //! - Commands sent: EVALSHA (after NOSCRIPT: SCRIPT LOAD, then EVALSHA).
 
 use async_trait::async_trait;
+use parking_lot::Mutex;
 use tokio::time::Instant;
 use tracing::Instrument;
 
@@ -24,7 +25,7 @@ use crate::{
     outcome::Outcome,
     stock::Stock,
 };
-use locklab_locks::step::Step;
+use locklab_locks::{error::BackendError, lock::WaitLimit, step::Step, wait};
 
 /// Takes the units of an order from any store, in one step.
 pub struct Atomic;
@@ -53,9 +54,23 @@ async fn sell(
     let faults = &order.faults;
     faults.inject(Step::Take).await.map_err(failed_at(Step::Take))?;
     let since_ns = recorder.now();
-    let taken = stock.take(&order.id, &order.items, order.key.as_ref());
-    let taken = taken.instrument(span::take()).await;
-    let taken = faults.reply(Step::Take, taken).map_err(failed_at(Step::Take))?;
+    let patience = &order.patience;
+    let limit = WaitLimit { until: patience.until(), gone: &patience.gone };
+    let rollback = Mutex::new(None);
+    let take = || async {
+        match stock.take_within(limit, &order.id, &order.items, order.key.as_ref()).await {
+            Err(error @ BackendError::Undone { .. }) => {
+                *rollback.lock() = Some(error);
+                Ok(None)
+            }
+            taken => taken.map(Some),
+        }
+    };
+    let taken = wait::retry(patience, &mut patience.rng(), take).instrument(span::take()).await;
+    receipt.retries = taken.retries;
+    let Some(taken) = faults.reply(Step::Take, taken.result).map_err(failed_at(Step::Take))? else {
+        return Err(rollback.into_inner().map_or(Failure::Conflict, failed_at(Step::Take)));
+    };
     receipt.settle(taken, order);
     note_sales(receipt, recorder, since_ns);
     faults.inject(Step::AfterTake).await.map_err(failed_at(Step::AfterTake))?;

@@ -18,7 +18,7 @@ use crate::{
         ledger::{Generation, StockSnapshot},
     },
 };
-use locklab_locks::{step::Step, wait::RetryOutcome};
+use locklab_locks::{error::BackendError, step::Step, wait::RetryOutcome};
 
 /// The result of an attempt: the write's outcome, and when it was sent. `None` on a conflict.
 pub type AttemptResult = Result<Option<(WriteOutcome, u64)>, Failure>;
@@ -32,7 +32,7 @@ pub struct Attempts<'a> {
     /// Time spent working, which excludes waiting for others and retry delays.
     pub spent: Duration,
     /// Why the database rolled back the last attempt, if it did.
-    pub rollback: Option<Failure>,
+    rollback: Option<Failure>,
 }
 
 impl<'a> Attempts<'a> {
@@ -55,6 +55,18 @@ impl<'a> Attempts<'a> {
         self.recorder.learn(item, generation);
         self.recorder.note(item, EventKind::Read { since_ns, stock, sold });
         self.receipt.lines[item].stock_before = Some(stock);
+    }
+
+    /// Turns an attempt that the database has rolled back into a conflict, which is retried.
+    pub fn retry_rollback(&mut self, result: AttemptResult) -> AttemptResult {
+        self.rollback = None;
+        match result {
+            Err(rollback @ Failure::Backend { error: BackendError::Undone { .. }, .. }) => {
+                self.rollback = Some(rollback);
+                Ok(None)
+            }
+            result => result,
+        }
     }
 
     /// Records the outcome on the receipt.

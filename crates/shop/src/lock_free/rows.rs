@@ -1,6 +1,5 @@
-//! The shared SQL transaction logic of `postgres-row` and `mysql-row`, which keep rows locked from
-//! the read to the commit, and of `postgres-optimistic` and `mysql-optimistic`, which check at the
-//! write that the rows have not changed since the read.
+//! The shared SQL transaction logic of the strategies that read a product's row, work, and write
+//! it. They differ in what guards the row in between: see [`Guard`].
 
 use std::sync::Arc;
 
@@ -25,12 +24,15 @@ use crate::{
     stock::{
         Stock, WriteOutcome,
         ledger::{ItemResult, Sold, StockSnapshot},
-        sql::{Change, ProductRow, ReadMode, Selling, Transaction, look, sell_and_commit},
+        sql::{
+            Change, ProductRow, ReadMode, Selling, Transaction, client_gone_error, look,
+            sell_and_commit,
+        },
     },
     strategy::StrategyId,
 };
 use locklab_locks::{
-    clients::sql::SqlClient,
+    clients::sql::{Isolation, SqlClient},
     error::BackendError,
     step::Step,
     wait::{
@@ -40,11 +42,21 @@ use locklab_locks::{
     },
 };
 
+/// What keeps a purchase from overwriting the sale of another.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Guard {
+    /// The rows stay locked from the read to the commit.
+    RowLock,
+    /// The write requires the version that was read.
+    Version,
+    /// The read and the write share a SERIALIZABLE transaction.
+    Serializable,
+}
+
 /// A strategy that sells from database rows.
 pub struct Rows {
     client: Arc<SqlClient>,
-    /// Whether rows are locked when read. If not, the write requires the version that was read.
-    reading: ReadMode,
+    guard: Guard,
     /// Keeps the waiters for one row from taking the whole pool.
     admission: Admission,
 }
@@ -82,8 +94,8 @@ impl LockFreeStrategy for Rows {
 impl Rows {
     /// Sells from the rows of this database.
     #[must_use]
-    pub fn new(client: Arc<SqlClient>, read_mode: ReadMode) -> Self {
-        Self { admission: Admission::new(client.pool_size()), client, reading: read_mode }
+    pub fn new(client: Arc<SqlClient>, guard: Guard) -> Self {
+        Self { admission: Admission::new(client.pool_size()), client, guard }
     }
 
     async fn purchase(
@@ -96,14 +108,8 @@ impl Rows {
         let until = Instant::now() + order.patience.wait;
         let attempts = Attempts::begin(receipt, recorder);
         let attempt = || async {
-            let (rollback, result) = match self.attempt(order, until, &attempts, observer).await {
-                Err(rollback @ Failure::Backend { error: BackendError::Undone { .. }, .. }) => {
-                    (Some(rollback), Ok(None))
-                }
-                result => (None, result),
-            };
-            attempts.lock().rollback = rollback;
-            result
+            let result = self.attempt(order, until, &attempts, observer).await;
+            attempts.lock().retry_rollback(result)
         };
         let result = wait::retry(&order.patience, &mut order.patience.rng(), attempt).await;
         attempts.into_inner().end(order, result).await;
@@ -120,11 +126,11 @@ impl Rows {
     ) -> AttemptResult {
         let faults = &order.faults;
         let paused = faults.paused();
-        let mut read_mode = self.reading;
-        if read_mode == ReadMode::ForUpdate {
+        let mut read_mode = ReadMode::Plain;
+        if self.guard == Guard::RowLock {
             faults.inject(Step::LockRow).await.map_err(failed_at(Step::LockRow))?;
-            if faults.skip(Step::LockRow) {
-                read_mode = ReadMode::Plain;
+            if !faults.skip(Step::LockRow) {
+                read_mode = ReadMode::ForUpdate;
             }
         }
         faults.inject(Step::Read).await.map_err(failed_at(Step::Read))?;
@@ -169,7 +175,7 @@ impl Rows {
         }
         let mut attempts = attempts.lock();
         attempts.spent += started.elapsed();
-        if self.reading == ReadMode::ForUpdate {
+        if self.guard == Guard::RowLock {
             attempts.receipt.hold += started.elapsed();
         }
         result
@@ -190,7 +196,7 @@ impl Rows {
         permit.map(Some).ok_or_else(|| queue_timeout::in_product_queue(self.client.name()))
     }
 
-    /// Reads the rows of all items. If they stay locked, the result has their transaction.
+    /// Reads the rows of all items. If the write shares their transaction, the result has it.
     async fn read(
         &self,
         order: &Order,
@@ -200,7 +206,7 @@ impl Rows {
         record: impl Fn(usize, &ProductRow),
     ) -> Result<(Option<Transaction>, Vec<Option<ProductRow>>), BackendError> {
         let mut rows = Vec::with_capacity(order.items.len());
-        if self.reading == ReadMode::Plain {
+        if self.guard == Guard::Version {
             let mut session = self.client.session_unless_exhausted(until).await?;
             for (index, item) in order.items.iter().enumerate() {
                 rows.push(
@@ -209,7 +215,11 @@ impl Rows {
             }
             return Ok((None, rows));
         }
-        let mut transaction = Transaction::deferred_until(&self.client, until).await?;
+        let isolation = match self.guard {
+            Guard::Serializable => Isolation::Serializable,
+            _ => Isolation::ReadCommitted,
+        };
+        let mut transaction = Transaction::isolated_until(isolation, &self.client, until).await?;
         if let Some(observer) = observer {
             observer.set_connected();
         }
@@ -274,10 +284,17 @@ impl Rows {
                     let mut session = self.client.session(until).await?;
                     if let ([row], None) = (&rows[..], &order.key) {
                         let update = self.update(order, 0, row, row.stock);
-                        let sold = sell_and_commit(&mut session, timeout, &update).await?;
+                        let sold = loop {
+                            let has_time_left = until > Instant::now() + timeout;
+                            match sell_and_commit(&mut session, timeout, timeout, &update).await {
+                                Err(BackendError::Contended { .. })
+                                    if has_time_left && !order.patience.gone.is_cancelled() => {}
+                                sold => break sold?,
+                            }
+                        };
                         return Ok(sold.map(|sold| WriteOutcome::Sold(vec![sold])));
                     }
-                    Transaction::deferred(session, timeout)
+                    Transaction::deferred(session, timeout.max(until - Instant::now()))
                 }
             };
             let strategy = attempts.lock().recorder.strategy;
@@ -310,7 +327,7 @@ impl Rows {
     ) -> Result<Option<WriteOutcome>, BackendError> {
         let Order { items, key, faults, .. } = order;
         let mut indexes: Vec<usize> = (0..rows.len()).collect();
-        if self.reading == ReadMode::Plain {
+        if self.guard != Guard::RowLock {
             // No row is locked yet. All transactions lock rows in the order of product names, so
             // that they cannot deadlock.
             indexes.sort_by_key(|&item| &items[item].product);
@@ -322,7 +339,7 @@ impl Rows {
             let mut found = row.stock;
             // If a fault left out the lock, the stock may have changed. It is read again, to tell
             // what this write overwrites.
-            if self.reading == ReadMode::ForUpdate
+            if self.guard == Guard::RowLock
                 && faults.skips(Step::LockRow)
                 && let Some(row) = transaction.read(&ordered.product, ReadMode::ForUpdate).await?
             {
@@ -359,7 +376,7 @@ impl Rows {
             order_id: &order.id,
             product: &order.items[item].product,
             generation: Some(&row.generation),
-            version: (self.reading == ReadMode::Plain).then_some(row.version),
+            version: (self.guard == Guard::Version).then_some(row.version),
             change: Change::From { read: row.stock, found },
             quantity: order.items[item].quantity,
             fencing_token: None,
@@ -381,10 +398,6 @@ fn check(order: &Order, rows: &[ProductRow]) -> Result<(), WriteOutcome> {
         Some(item) => Err(WriteOutcome::SoldOut { item, stock: rows[item].stock }),
         None => Ok(()),
     }
-}
-
-fn client_gone_error() -> BackendError {
-    BackendError::no_capacity("the database", "the client is no longer waiting")
 }
 
 /// Whether another transaction has kept a read from its rows.

@@ -9,7 +9,7 @@ use crate::{
     product::Product,
     reason::Reason,
     stock::{
-        WriteOutcome,
+        SoldByUnit, WriteOutcome,
         idempotency::{IdempotencyRecord, StoredResult},
         ledger::{ItemResult, Sold},
     },
@@ -104,6 +104,9 @@ pub enum Failure {
     /// The product was never put on sale.
     #[error("product {0} is not on sale")]
     Absent(Product),
+    /// The product's stock is in unit rows, from which this strategy cannot sell.
+    #[error(transparent)]
+    SoldByUnit(SoldByUnit),
     /// Another request has changed the stock since it was read.
     #[error(
         "write conflict: the stock changed after this purchase read it. To try again, send a new \
@@ -178,7 +181,11 @@ impl Failure {
                 BackendError::Undone { .. } => Outcome::Conflict,
                 BackendError::Refused { .. } | BackendError::Crashed { .. } => Outcome::Error,
             },
-            Self::Absent(_) | Self::KeyReused(_) | Self::KeyInUse | Self::Refused => Outcome::Error,
+            Self::Absent(_)
+            | Self::SoldByUnit(_)
+            | Self::KeyReused(_)
+            | Self::KeyInUse
+            | Self::Refused => Outcome::Error,
             Self::Conflict | Self::Reset => Outcome::Conflict,
             Self::Lost => Outcome::Lost,
             Self::Fenced | Self::StaleToken => Outcome::Fenced,
@@ -188,7 +195,14 @@ impl Failure {
 
     /// Whether the request was rejected, as with a 4xx status, and so never became a purchase.
     pub(crate) fn is_rejection(&self) -> bool {
-        matches!(self, Self::Absent(_) | Self::QueueFull(_) | Self::KeyReused(_) | Self::KeyInUse)
+        matches!(
+            self,
+            Self::Absent(_)
+                | Self::SoldByUnit(_)
+                | Self::QueueFull(_)
+                | Self::KeyReused(_)
+                | Self::KeyInUse
+        )
     }
 }
 
@@ -196,6 +210,11 @@ impl Failure {
 /// is never unknown.
 pub fn failed_at(step: Step) -> impl Fn(BackendError) -> Failure {
     move |error| {
+        if let BackendError::Refused { cause, .. } = &error
+            && let Some(refusal) = cause.downcast_ref::<SoldByUnit>()
+        {
+            return Failure::SoldByUnit(refusal.clone());
+        }
         let error = if step == Step::Read { error.into_not_executed() } else { error };
         Failure::Backend { step, error }
     }

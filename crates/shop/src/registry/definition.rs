@@ -39,7 +39,7 @@ pub(crate) enum Constructor {
 /// One value of `lock=`. Pass your own to [`register`](super::register).
 ///
 /// A new strategy takes its backend, its store, its steps and its guarantee from its *base*, the
-/// standard strategy that is most like it. Scenarios and alerts hold it to that guarantee.
+/// built-in strategy that is most like it. Scenarios and alerts hold it to that guarantee.
 #[derive(Clone)]
 #[must_use = "pass it to `register`"]
 pub struct Definition {
@@ -62,8 +62,7 @@ pub struct Definition {
     pub extends_leases: bool,
     /// Whether its leases are renewed while their holders work.
     pub renews_leases: bool,
-    /// Whether the user has defined it, so that Locklab has neither tested nor benchmarked it. The
-    /// registry clears this for the strategies in `BUILT_IN`.
+    /// Whether the user has defined it, so that Locklab has neither tested nor benchmarked it.
     pub is_custom: bool,
 
     /// The caption of its card in a race, for a reader who does not know its name.
@@ -168,7 +167,9 @@ impl Definition {
                 Exclusion::Lease => {
                     &[Acquire, AfterAcquire, Read, Work, BeforeWrite, Write, AfterWrite, Release]
                 }
-                Exclusion::Row => &[LockRow, Read, Work, BeforeWrite, Write, AfterWrite],
+                Exclusion::Row | Exclusion::Unit => {
+                    &[LockRow, Read, Work, BeforeWrite, Write, AfterWrite]
+                }
                 Exclusion::Atomic => &[Take, AfterTake, Work],
                 Exclusion::Queue => &[Enqueue, Read, Work, BeforeWrite, Write, AfterWrite],
             },
@@ -314,7 +315,7 @@ impl Definition {
                 Err("a backend of its own needs `Definition::lock`, and a base such as \
                     StrategyId::Safe")
             }
-            _ if self.store != self.base_store && !is_redis_lock => {
+            _ if self.is_custom && self.store != self.base_store && !is_redis_lock => {
                 Err("only a lock in one Redis can change its store. Choose a base with that store")
             }
             _ if self.store == Store::Redis && self.locks_rows() => {

@@ -42,6 +42,8 @@ impl<'a> LockedPurchase<'a> {
     /// Dropping the future gives leases that may be held to the release task, which ends them. A
     /// write that has been sent is not recalled.
     pub async fn sell(&mut self) {
+        let patience = &self.order.patience;
+        let deadline = patience.until();
         loop {
             let Some(mut locks) = self.lock().await else { return };
             let mut was_reset_during_wait = false;
@@ -51,7 +53,16 @@ impl<'a> LockedPurchase<'a> {
                 self.receipt.fail(failure);
             }
             self.unlock(&mut locks).await;
-            if !was_reset_during_wait {
+            let is_deadlock_victim = matches!(
+                &self.receipt.failure,
+                Some(Failure::Backend { error, .. }) if error.is_deadlock()
+            );
+            // Boxed, so that other purchases need no room for it.
+            if is_deadlock_victim
+                && Box::pin(patience.before_retry(self.receipt.retries, deadline)).await
+            {
+                self.receipt.retries += 1;
+            } else if !was_reset_during_wait {
                 return;
             }
             self.receipt.start_over();

@@ -51,6 +51,7 @@ pub(super) fn reason(receipt: &Receipt, met: Circumstances) -> Option<Reason> {
         Failure::Reset => Reason::Reset,
         Failure::Refused => Reason::BackendError,
         Failure::Absent(_) => Reason::NotFound,
+        Failure::SoldByUnit(_) => Reason::NeedsReset,
         Failure::QueueFull(_) => Reason::QueueFull,
         Failure::KeyReused(_) | Failure::KeyInUse => Reason::IdempotencyKey,
     })

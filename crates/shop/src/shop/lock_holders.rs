@@ -223,10 +223,10 @@ impl Shop {
 
 impl LockGroup<'_> {
     /// The strategies to list for this lock. An added strategy is listed only if it holds the
-    /// lock, or if no standard strategy uses the lock.
+    /// lock, or if no built-in strategy uses the lock.
     fn listed(&self, holder: Option<StrategyId>) -> Vec<StrategyId> {
-        let has_standard = self.strategies.iter().any(|it| !it.is_added());
-        let is_listed = |it: &StrategyId| !has_standard || !it.is_added() || Some(*it) == holder;
+        let has_built_in = self.strategies.iter().any(|it| !it.is_added());
+        let is_listed = |it: &StrategyId| !has_built_in || !it.is_added() || Some(*it) == holder;
         self.strategies.iter().copied().filter(is_listed).collect()
     }
 

@@ -1,7 +1,8 @@
 //! The SQL store: stock, ledger and history in PostgreSQL or MySQL. The schema is in `migrations/`.
 //!
 //! The ledger is the table of orders: a sale changes the product's row and adds its order in one
-//! transaction. The row also counts the units sold, exactly, for it is locked meanwhile.
+//! transaction. The row also counts the units sold, exactly, for it is locked meanwhile. Only
+//! SKIP LOCKED sells in another way: see `units.rs`.
 
 mod generations;
 mod histories;
@@ -10,10 +11,12 @@ mod lost_updates;
 mod reset;
 pub mod tables;
 mod transaction;
+pub(crate) mod units;
 
 use std::sync::Arc;
 
 use async_trait::async_trait;
+use futures_util::future::BoxFuture;
 use tokio::{
     sync::Mutex,
     time::{Duration, Instant},
@@ -22,7 +25,10 @@ use tokio_util::sync::CancellationToken;
 
 pub(crate) use self::transaction::sell_and_commit;
 pub use self::transaction::{Change, ProductRow, ReadMode, Selling, Transaction, look};
-use self::{generations::GenerationReader, idempotency::CleanupState, reset::RESET_WAIT};
+use self::{
+    generations::GenerationReader, idempotency::CleanupState, reset::RESET_WAIT,
+    transaction::stored_token,
+};
 use crate::{
     measure::clock,
     product::{Item, Product},
@@ -36,9 +42,10 @@ use crate::{
 use locklab_locks::{
     clients::{
         metrics::Op,
-        sql::{Dialect, SqlClient},
+        sql::{Dialect, Session, SqlClient},
     },
     error::BackendError,
+    lock::WaitLimit,
     token::OwnerToken,
     wait::{
         admission::{Admission, Permit},
@@ -87,13 +94,16 @@ impl SqlStock {
 
     /// Under overload, waits for these rows' share of the pool. Otherwise the takes of one hot row
     /// would fill the pool and its queue, and purchases of other products would time out.
-    async fn admit_take(&self, items: &[Item]) -> Result<Option<Permit>, BackendError> {
+    async fn admit_take(
+        &self,
+        items: &[Item],
+        limit: WaitLimit<'_>,
+    ) -> Result<Option<Permit>, BackendError> {
         if !self.client.has_waiter_limit() || !pacing::is_active() {
             return Ok(None);
         }
         let products = items.iter().map(|item| item.product.clone()).collect();
-        let until = Instant::now() + self.client.timeout();
-        let permit = self.take_admission.admit(products, until, &CancellationToken::new()).await;
+        let permit = self.take_admission.admit(products, limit.until, limit.gone).await;
         let reason = "earlier purchases of this product were still in progress";
         permit.map(Some).ok_or_else(|| BackendError::no_capacity(self.client.name(), reason))
     }
@@ -200,19 +210,48 @@ impl SqlStock {
         transaction.sold(key, sold, lines).await
     }
 
+    /// Takes the items, and waits for a connection and for their rows until `limit`.
+    async fn take_all(
+        &self,
+        limit: WaitLimit<'_>,
+        order_id: &OwnerToken,
+        items: &[Item],
+        key: Option<&IdempotencyRecord>,
+    ) -> Result<WriteOutcome, BackendError> {
+        let _permit = self.admit_take(items, limit).await?;
+        loop {
+            let session = self.client.session_unless_exhausted(limit.until);
+            let session = limit.gone.run_until_cancelled(session).await;
+            let session = session.ok_or_else(client_gone_error)??;
+            // A statement that commits by itself cannot be recalled, so a long wait takes several.
+            let left = limit.until.saturating_duration_since(Instant::now());
+            let wait = left.min(self.client.timeout());
+            let taken = if let ([item], None) = (items, key) {
+                self.take_one(session, wait, order_id, item).await
+            } else {
+                let mut transaction = Transaction::deferred(session, wait);
+                let written = self.take_in(&mut transaction, order_id, items, key).await;
+                transaction.end(written).await
+            };
+            if wait == left || !matches!(taken, Err(BackendError::Contended { .. })) {
+                return taken;
+            }
+        }
+    }
+
     /// Takes one item with one message, a transaction of its own: the fastest way to sell.
     async fn take_one(
         &self,
+        mut session: Session,
+        wait: Duration,
         order_id: &OwnerToken,
         item: &Item,
     ) -> Result<WriteOutcome, BackendError> {
-        let mut session = self.client.session_soon().await?;
         let Item { product, quantity } = item;
         let update = decrement_update(order_id, item, None);
-        // A buyer under another strategy may have the row locked.
-        let wait = self.client.timeout();
+        let timeout = self.client.timeout();
         for _ in 0..TAKE_ATTEMPTS_MAX {
-            if let Some(sold) = sell_and_commit(&mut session, wait, &update).await? {
+            if let Some(sold) = sell_and_commit(&mut session, wait, timeout, &update).await? {
                 return Ok(WriteOutcome::Sold(vec![sold]));
             }
             let row = look(&mut session, product).await.map_err(BackendError::into_not_executed)?;
@@ -228,6 +267,11 @@ impl SqlStock {
     }
 }
 
+/// The error of a wait that has ended because its client has disconnected.
+pub(crate) fn client_gone_error() -> BackendError {
+    BackendError::no_capacity("the database", "the client is no longer waiting")
+}
+
 /// The sale of a lock holder, which overwrites the stock `found` based on the stock that it read.
 fn overwrite_update<'a>(order_id: &'a OwnerToken, sale: &Sale<'a>, found: i64) -> Selling<'a> {
     Selling {
@@ -237,7 +281,7 @@ fn overwrite_update<'a>(order_id: &'a OwnerToken, sale: &Sale<'a>, found: i64) -
         version: None,
         change: Change::From { read: sale.read, found },
         quantity: sale.quantity,
-        fencing_token: sale.fencing_token.map(|token| i64::try_from(token).unwrap_or(i64::MAX)),
+        fencing_token: sale.fencing_token.map(stored_token),
     }
 }
 
@@ -307,12 +351,7 @@ impl Stock for SqlStock {
     }
 
     async fn read(&self, product: &Product) -> Result<Option<StockSnapshot>, BackendError> {
-        let mut session = self.client.session_soon().await?;
-        let sql = "SELECT stock, sold FROM locklab_products WHERE product = ?";
-        let rows: Vec<(i64, i64)> = session
-            .rows_prepared(Duration::ZERO, Op::Read, sql, &[product.as_str().into()])
-            .await?;
-        Ok(rows.into_iter().next().map(|(stock, sold)| StockSnapshot { stock, sold }))
+        Ok(self.read_with_generation(product).await?.map(|(snapshot, _)| snapshot))
     }
 
     async fn read_with_generation(
@@ -364,7 +403,7 @@ impl Stock for SqlStock {
         token: u64,
     ) -> Result<bool, BackendError> {
         let mut session = self.client.session_soon().await?;
-        let token = i64::try_from(token).unwrap_or(i64::MAX);
+        let token = stored_token(token);
         let sql = "UPDATE locklab_products SET bar = ? \
                    WHERE product = ? AND generation = ? AND (bar IS NULL OR bar <= ?)";
         let of = generation.0.as_str();
@@ -384,13 +423,19 @@ impl Stock for SqlStock {
         items: &[Item],
         key: Option<&IdempotencyRecord>,
     ) -> Result<WriteOutcome, BackendError> {
-        let _permit = self.admit_take(items).await?;
-        if let ([item], None) = (items, key) {
-            return self.take_one(order_id, item).await;
-        }
-        let mut transaction = self.begin(self.client.timeout()).await?;
-        let written = self.take_in(&mut transaction, order_id, items, key).await;
-        transaction.end(written).await
+        let until = Instant::now() + self.client.timeout();
+        let limit = WaitLimit { until, gone: &CancellationToken::new() };
+        self.take_all(limit, order_id, items, key).await
+    }
+
+    fn take_within<'a>(
+        &'a self,
+        limit: WaitLimit<'a>,
+        order_id: &'a OwnerToken,
+        items: &'a [Item],
+        key: Option<&'a IdempotencyRecord>,
+    ) -> BoxFuture<'a, Result<WriteOutcome, BackendError>> {
+        Box::pin(self.take_all(limit, order_id, items, key))
     }
 
     async fn close(&self, product: &Product) -> Result<(), BackendError> {

@@ -4,10 +4,16 @@ use std::sync::Arc;
 
 use crate::{
     backends::Database,
-    lock_free::{LockFreeStrategy, rows::Rows},
+    lock_free::{
+        LockFreeStrategy,
+        rows::{Guard, Rows},
+        skip_locked::SkipLocked,
+    },
     registry::definition::{Build, Constructor, Definition},
-    stock::sql::ReadMode,
-    strategy::{Exclusion, commands::Command},
+    strategy::{
+        Exclusion,
+        commands::{BEGIN, Command},
+    },
 };
 use locklab_locks::step::Step::{self, *};
 
@@ -40,9 +46,43 @@ pub(super) fn configured<T>(backend: &Result<T, String>) -> Result<&T, String> {
 /// Builds a strategy that reads and writes the rows of this database.
 pub(super) fn rows(
     database: &Result<Database, String>,
-    read_mode: ReadMode,
+    guard: Guard,
 ) -> Result<Arc<dyn LockFreeStrategy>, String> {
-    Ok(Arc::new(Rows::new(Arc::clone(&configured(database)?.stock), read_mode)))
+    Ok(Arc::new(Rows::new(Arc::clone(&configured(database)?.stock), guard)))
+}
+
+/// Builds a strategy that sells from the unit rows of this database.
+pub(super) fn units(
+    database: &Result<Database, String>,
+) -> Result<Arc<dyn LockFreeStrategy>, String> {
+    Ok(Arc::new(SkipLocked::new(Arc::clone(&configured(database)?.stock))))
+}
+
+/// One row per unit, claimed with SKIP LOCKED.
+pub(super) fn skip_locked(name: &'static str, build: Build<dyn LockFreeStrategy>) -> Definition {
+    Definition::new(name, Exclusion::Unit, Constructor::LockFree(build))
+        .summary(
+            "Each unit has a row. One transaction locks a free unit with SELECT … FOR UPDATE SKIP \
+             LOCKED, does the work, and deletes that row. Requests work in parallel.",
+        )
+        .code(
+            "BEGIN;\nSELECT id FROM units WHERE product = 'p' ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED;\n\
+             /* if there is no row, ask again without SKIP LOCKED: a locked unit may come back */\n\
+             /* if sold out, ROLLBACK; otherwise, do your work */\n\
+             DELETE FROM units WHERE id = ?;\nCOMMIT;",
+        )
+        .fails(
+            "Each request keeps a connection during its work, so the pool limits the throughput. \
+             Code that takes an empty result for sold out can leave units unsold.",
+        )
+        .commands(&[
+            BEGIN,
+            ("SELECT … FOR UPDATE SKIP LOCKED", "lock the row of a free unit, then do the work"),
+            ("DELETE …", "sell that unit"),
+            ("COMMIT", "no other buyer has waited for it"),
+        ])
+        // BEGIN and the claim, write, COMMIT.
+        .round_trips(3, 3)
 }
 
 /// A row lock in an SQL database.

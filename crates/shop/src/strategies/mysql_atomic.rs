@@ -12,8 +12,8 @@
 //! - Does not guarantee: that a sale whose reply was lost did not happen; fairness. Carts lock rows
 //!   in the order of product names, so they cannot deadlock with each other. InnoDB detects a
 //!   deadlock with any other transaction at once, and rolls one back (error 1213, `conflict`).
-//! - Clock: `innodb_lock_wait_timeout`, by the database's clock. A buyer waits for a locked row as
-//!   long as for any other reply, in whole seconds; then the outcome is `busy` (error 1205). The
+//! - Clock: `innodb_lock_wait_timeout`, by the database's clock. A buyer waits for a locked row until
+//!   `wait` ends, rounded up to whole seconds; then the outcome is `busy` (error 1205). The
 //!   error rolls back only the statement (MySQL Reference Manual, "InnoDB Error Handling"), so a
 //!   ROLLBACK follows.
 //! - Cancellation: a message with a COMMIT is not recalled. If the future is dropped before that

@@ -23,13 +23,13 @@
 
 use super::common::{VERSIONED, rows, version_check};
 use crate::{
+    lock_free::rows::Guard,
     registry::definition::Definition,
-    stock::sql::ReadMode,
     strategy::server::{Backend, Store},
 };
 
 pub(super) fn definition() -> Definition {
-    version_check("mysql-optimistic", |backends| rows(&backends.mysql, ReadMode::Plain))
+    version_check("mysql-optimistic", |backends| rows(&backends.mysql, Guard::Version))
         .store(Store::MySql)
         .granted_by(Backend::MySql)
         .title("Optimistic locking in MySQL")

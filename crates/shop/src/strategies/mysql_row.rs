@@ -22,8 +22,8 @@
 
 use super::common::{row_lock, rows};
 use crate::{
+    lock_free::rows::Guard,
     registry::definition::Definition,
-    stock::sql::ReadMode,
     strategy::{
         commands::{BEGIN, COMMIT, LOCK_ROW, UPDATE},
         server::{Backend, Store},
@@ -31,7 +31,7 @@ use crate::{
 };
 
 pub(super) fn definition() -> Definition {
-    row_lock("mysql-row", |backends| rows(&backends.mysql, ReadMode::ForUpdate))
+    row_lock("mysql-row", |backends| rows(&backends.mysql, Guard::RowLock))
         .store(Store::MySql)
         .granted_by(Backend::MySql)
         .title("MySQL row lock")

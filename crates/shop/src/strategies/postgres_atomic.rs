@@ -8,7 +8,8 @@
 //!   then (PostgreSQL documentation, "Read Committed Isolation Level").
 //! - Does not guarantee: that a sale whose reply was lost did not happen; fairness.
 //! - Clock: `statement_timeout`, by the database's clock. It ends a wait for a locked row before
-//!   Locklab's own timeout does, and the outcome is `busy`.
+//!   Locklab's own timeout does. The statement is sent again until `wait` ends, and the outcome is
+//!   then `busy`.
 //! - Cancellation: nothing is held. A sale that has been sent is not recalled.
 //! - Commands sent: UPDATE and INSERT in one statement; when nothing was sold, a SELECT that says
 //!   why. For a cart, or with an idempotency key: BEGIN, that statement for each product, SELECT

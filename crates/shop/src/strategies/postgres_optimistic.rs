@@ -18,13 +18,13 @@
 
 use super::common::{VERSIONED, rows, version_check};
 use crate::{
+    lock_free::rows::Guard,
     registry::definition::Definition,
-    stock::sql::ReadMode,
     strategy::server::{Backend, Store},
 };
 
 pub(super) fn definition() -> Definition {
-    version_check("postgres-optimistic", |backends| rows(&backends.postgres, ReadMode::Plain))
+    version_check("postgres-optimistic", |backends| rows(&backends.postgres, Guard::Version))
         .store(Store::Postgres)
         .granted_by(Backend::Postgres)
         .title("Optimistic locking in PostgreSQL")

@@ -20,8 +20,8 @@
 
 use super::common::{row_lock, rows};
 use crate::{
+    lock_free::rows::Guard,
     registry::definition::Definition,
-    stock::sql::ReadMode,
     strategy::{
         commands::{BEGIN, COMMIT, LOCK_ROW, UPDATE},
         server::{Backend, Store},
@@ -29,7 +29,7 @@ use crate::{
 };
 
 pub(super) fn definition() -> Definition {
-    row_lock("postgres-row", |backends| rows(&backends.postgres, ReadMode::ForUpdate))
+    row_lock("postgres-row", |backends| rows(&backends.postgres, Guard::RowLock))
         .store(Store::Postgres)
         .granted_by(Backend::Postgres)
         .title("PostgreSQL row lock")

@@ -7,17 +7,20 @@
 //! - Cancellation: that of `safe`.
 //! - Commands sent: those of `safe` to Redis, and SELECT and UPDATE to MySQL.
 
-use std::borrow::Cow;
+use std::{borrow::Cow, sync::Arc};
 
 use crate::{
-    registry::definition::Definition,
+    registry::definition::{Constructor, Definition},
     strategy::{
-        StrategyId,
+        Exclusion, Expected,
         commands::{RELEASE, SELECT, UPDATE},
         server::Store,
     },
 };
-use locklab_locks::{lock::safe::KeyLockVariant, name::Name};
+use locklab_locks::{
+    lock::safe::{KeyLock, KeyLockVariant},
+    name::Name,
+};
 
 struct SafeMySql;
 
@@ -28,7 +31,11 @@ impl KeyLockVariant for SafeMySql {
 }
 
 pub(super) fn definition() -> Definition {
-    Definition::redis_lock::<SafeMySql>("safe-mysql", StrategyId::Safe)
+    let build = Constructor::Lock(|backends| {
+        Ok(Arc::new(KeyLock::<SafeMySql>::new(Arc::clone(&backends.redis))))
+    });
+    Definition::new("safe-mysql", Exclusion::Lease, build)
+        .expected(Expected::ExactWithinTtl)
         .store(Store::MySql)
         .title("Redis lock around a MySQL row")
         .summary(

@@ -11,17 +11,20 @@
 //! - Cancellation: that of `safe`.
 //! - Commands sent: those of `safe` to Redis, and SELECT and UPDATE to PostgreSQL.
 
-use std::borrow::Cow;
+use std::{borrow::Cow, sync::Arc};
 
 use crate::{
-    registry::definition::Definition,
+    registry::definition::{Constructor, Definition},
     strategy::{
-        StrategyId,
+        Exclusion, Expected,
         commands::{RELEASE, SELECT, UPDATE},
         server::Store,
     },
 };
-use locklab_locks::{lock::safe::KeyLockVariant, name::Name};
+use locklab_locks::{
+    lock::safe::{KeyLock, KeyLockVariant},
+    name::Name,
+};
 
 struct SafePostgres;
 
@@ -32,7 +35,11 @@ impl KeyLockVariant for SafePostgres {
 }
 
 pub(super) fn definition() -> Definition {
-    Definition::redis_lock::<SafePostgres>("safe-postgres", StrategyId::Safe)
+    let build = Constructor::Lock(|backends| {
+        Ok(Arc::new(KeyLock::<SafePostgres>::new(Arc::clone(&backends.redis))))
+    });
+    Definition::new("safe-postgres", Exclusion::Lease, build)
+        .expected(Expected::ExactWithinTtl)
         .store(Store::Postgres)
         .title("Redis lock around a PostgreSQL row")
         .summary(

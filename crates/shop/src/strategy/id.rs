@@ -7,8 +7,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error};
 
 /// A strategy of this process. It is serialized as its name.
 ///
-/// The *standard* strategies have a variant each. They are the default selection of scenarios, and
-/// can be the base of another strategy.
+/// The built-in strategies have a variant each, in display order. Each can be the base of your own.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Default, Enum)]
 pub enum StrategyId {
     None,
@@ -34,19 +33,24 @@ pub enum StrategyId {
     MysqlOptimistic,
     PostgresAtomic,
     MysqlAtomic,
-    /// Any other strategy: a built-in one such as `safe-postgres`, or a user's own. The number may
-    /// differ in another program, so get such an id by parsing its name.
+    SafePostgres,
+    SafeMysql,
+    PostgresSkipLocked,
+    MysqlSkipLocked,
+    PostgresSerializable,
+    /// A strategy of your own. The number may differ in another program, so get such an id by
+    /// parsing its name.
     Added(u8),
 }
 
 impl StrategyId {
-    /// The number of standard strategies.
-    pub(crate) const STANDARD: usize =
+    /// The number of built-in strategies.
+    pub(crate) const BUILT_IN: usize =
         <Self as Enum>::Array::<()>::LENGTH - <u8 as Enum>::Array::<()>::LENGTH;
 
-    /// The standard strategies, in display order.
-    pub fn standard() -> impl Iterator<Item = Self> + Clone {
-        (0..Self::STANDARD).map(Self::from_usize)
+    /// The built-in strategies, in display order.
+    pub fn built_in() -> impl Iterator<Item = Self> + Clone {
+        (0..Self::BUILT_IN).map(Self::from_usize)
     }
 
     /// The position in [`Self::all`].
@@ -56,7 +60,7 @@ impl StrategyId {
         self.into_usize()
     }
 
-    /// Whether it is none of the standard strategies.
+    /// Whether it is one of the user's own strategies.
     #[must_use]
     pub fn is_added(self) -> bool {
         matches!(self, Self::Added(_))
@@ -65,7 +69,7 @@ impl StrategyId {
 
 /// No strategy has this name.
 #[derive(Debug, thiserror::Error)]
-#[error("expected one of {}", Vec::from_iter(StrategyId::standard().map(StrategyId::name)).join(", "))]
+#[error("expected one of {}", Vec::from_iter(StrategyId::all().map(StrategyId::name)).join(", "))]
 pub struct UnknownStrategy;
 
 impl FromStr for StrategyId {

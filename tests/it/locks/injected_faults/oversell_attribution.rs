@@ -15,11 +15,12 @@ use crate::support::{
     metrics::value,
 };
 
-/// The faults with which a strategy loses an update. `None`: it cannot lose one.
+/// The faults with which a strategy loses an update. `None`: it cannot lose one in the product's
+/// row.
 fn lossy_faults(strategy: &Definition) -> Option<&'static [&'static str]> {
     match (strategy.family(), strategy.locks_rows()) {
         (Family::Lock, false) if !strategy.has_fencing_token() => Some(&[PAUSE]),
-        (Family::LockFree, true) => Some(&["skip@lock-row", PAUSE]),
+        (Family::LockFree, true) if !strategy.locks_units() => Some(&["skip@lock-row", PAUSE]),
         _ => None,
     }
 }

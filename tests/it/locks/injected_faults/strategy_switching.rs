@@ -26,7 +26,8 @@ async fn assert_correct(lab: &HttpLab, product: &Product, store: Store, sold: i6
     assert_eq!((evidence.tally.sold, verdict.ok), (sold, true), "{context}: {verdict:#?}");
 }
 
-/// Every strategy directly follows every other, without a reset in between.
+/// Every strategy directly follows every other, without a reset in between. SKIP LOCKED comes
+/// last, because no other strategy sells after it.
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
@@ -36,10 +37,12 @@ async fn every_strategy_sells_after_every_other() {
     let product = product(&lab, StrategyId::Safe, 1_000).await;
     lab.shop().reset(&product, 1_000, None).await.unwrap();
     let mut sequence = Vec::new();
-    for (position, first) in Definition::all().enumerate() {
-        sequence.extend(Definition::all().skip(position).flat_map(|second| [first, second]));
+    let (units, others): (Vec<_>, Vec<_>) = Definition::all().partition(|it| it.locks_units());
+    for (position, &first) in others.iter().enumerate() {
+        sequence.extend(others[position..].iter().flat_map(|&second| [first, second]));
         sequence.push(first);
     }
+    sequence.extend(units);
     let mut previous = "a reset";
     for strategy in &sequence {
         sell(&lab, strategy.id, &product, &format!("after {previous}")).await;

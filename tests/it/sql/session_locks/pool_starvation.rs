@@ -47,6 +47,10 @@ async fn waiters_leave_connections_for_other_products() {
             server.reset_for(lock, product, 99).await;
         }
         for product in &hot {
+            if *exclusion == Exclusion::Unit {
+                // Its buyers wait only for the last units.
+                server.reset_for(lock, product, 1).await;
+            }
             server.begin(&format!(
                 "/purchase?product={product}&lock={lock}&ttl=60s&fault=pause:60s@work"
             ));

@@ -227,6 +227,10 @@ fn mechanism(raced: &StrategyRace<'_>) -> &'static str {
         return "By chance, no sale was overwritten in this run. Without a row lock, the next run \
             can oversell.";
     }
+    if definition.locks_units() {
+        return "Each unit has a row. With `SKIP LOCKED`, each buyer locked a different one, so \
+            the buyers could work at the same time.";
+    }
     if definition.locks_rows() {
         return "`SELECT … FOR UPDATE` locks the row until the commit. Each buyer therefore read \
             the stock that the previous buyer had written.";

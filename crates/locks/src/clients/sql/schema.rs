@@ -1,7 +1,7 @@
 //! Creates missing tables and validates existing ones, which may have been created with other
 //! defaults, by hand, or for another user.
 
-use tokio::time::Duration;
+use tokio::time::{Duration, Instant};
 
 use super::{
     Dialect,
@@ -15,6 +15,8 @@ use crate::clients::status::ServerStatus;
 
 /// How long it may take to create the tables.
 const MIGRATION_TIMEOUT: Duration = Duration::from_secs(60);
+/// The backoff after a refused migration. Each attempt leaves an error in the server's log.
+const MIGRATION_RETRY: Duration = Duration::from_secs(10);
 
 /// A table or a CHECK that was found: its name, what is wrong with it, and how many unique keys it
 /// has.
@@ -59,11 +61,42 @@ const MYSQL_SCHEMA_QUERY: &str = "SELECT CAST(t.table_name AS CHAR), \
 
 impl Tables {
     /// Checks that all tables exist, have the right definition, and are writable. Creates what is
-    /// missing.
+    /// missing. A user who may not create or use the tables of later files keeps those of the first.
     ///
     /// # Errors
     /// The tables are unusable; the status gives the reason.
     pub(super) async fn check(
+        &self,
+        connection: &mut Connection,
+        settings: &Settings,
+        timeout: Duration,
+    ) -> Result<(), ServerStatus> {
+        let recent = settings.refused_migration.read().clone();
+        let refusal = match recent.filter(|(at, _)| at.elapsed() < MIGRATION_RETRY) {
+            Some(refusal) => refusal,
+            None => match self.check_all(connection, settings, timeout).await {
+                Err(ServerStatus::Refusing(reason))
+                    if self.files.len() > 1 && settings.private_tables().is_none() =>
+                {
+                    (Instant::now(), reason)
+                }
+                checked => {
+                    *settings.refused_migration.write() = None;
+                    return checked;
+                }
+            },
+        };
+        let checked = self.of_first_file().check_all(connection, settings, timeout).await;
+        *settings.refused_migration.write() = checked.is_ok().then_some(refusal);
+        checked
+    }
+
+    fn of_first_file(&self) -> Self {
+        let count = self.tables.iter().take_while(|it| self.files[0].contains(it.name)).count();
+        Self { files: &self.files[..1], tables: &self.tables[..count], checks: self.checks }
+    }
+
+    async fn check_all(
         &self,
         connection: &mut Connection,
         settings: &Settings,

@@ -6,11 +6,11 @@
 //! session, with another client's settings. Then each transaction sends its own settings along with
 //! its first statement.
 
-use std::{borrow::Cow, fmt::Write};
+use std::{borrow::Cow, fmt::Write, sync::Arc};
 
 use parking_lot::RwLock;
 use sqlx::{AssertSqlSafe, Executor, MySqlConnection, PgConnection};
-use tokio::time::Duration;
+use tokio::time::{Duration, Instant};
 
 use super::{Dialect, literals, private_tables::PrivateTables};
 
@@ -26,6 +26,8 @@ pub enum Isolation {
     ReadCommitted,
     /// All statements see the same instant, and write nothing.
     Snapshot,
+    /// The transaction commits only if it could have run alone. Otherwise it is rolled back.
+    Serializable,
 }
 
 /// The settings of every transaction: no idle timeout, the user's default `search_path`, and a
@@ -214,11 +216,18 @@ pub(super) struct Settings {
     /// For transactions that may hold rows while their buyer works.
     holders: RwLock<String>,
     private_tables: Option<PrivateTables>,
+    /// When and why the database last refused the tables of a later migration, while it does.
+    pub(super) refused_migration: RwLock<Option<(Instant, Arc<str>)>>,
 }
 
 impl Settings {
     pub(super) fn new(private_tables: Option<PrivateTables>) -> Self {
-        Self { newer: RwLock::default(), holders: RwLock::default(), private_tables }
+        Self {
+            newer: RwLock::default(),
+            holders: RwLock::default(),
+            private_tables,
+            refused_migration: RwLock::default(),
+        }
     }
 
     /// See [`PrivateTables::choose`].
@@ -288,6 +297,12 @@ pub(super) fn start(dialect: Dialect, isolation: Isolation) -> &'static str {
         }
         (Dialect::Postgres, Isolation::Snapshot) => {
             "BEGIN ISOLATION LEVEL REPEATABLE READ, READ ONLY"
+        }
+        (Dialect::Postgres, Isolation::Serializable) => {
+            "BEGIN ISOLATION LEVEL SERIALIZABLE, READ WRITE"
+        }
+        (Dialect::MySql, Isolation::Serializable) => {
+            "SET TRANSACTION ISOLATION LEVEL SERIALIZABLE; START TRANSACTION"
         }
         // READ COMMITTED is a setting of the session.
         (Dialect::MySql, Isolation::ReadCommitted) => "START TRANSACTION",

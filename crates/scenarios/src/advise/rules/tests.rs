@@ -112,6 +112,16 @@ fn local_work_needs_a_read_before_the_write() {
 }
 
 #[test]
+fn a_hot_row_is_pointed_to_skip_locked() {
+    let row = case(Change::Row, DoubleSale::Forbidden);
+    let quiet = Case { work_when: WorkWhen::BeforeSale, local_work: true, ..row };
+    assert_eq!(decide(&quiet).advice.note, None);
+    let hot = Case { buyers: 5_000, ..quiet };
+    assert!(decide(&hot).advice.note.unwrap().contains("SKIP LOCKED"));
+    assert!(ruling_on(&hot, "postgres-skip-locked").unwrap().contains("in parallel"));
+}
+
+#[test]
 fn no_lock_fits_a_payment() {
     let case = Case { work_when: WorkWhen::BeforeSale, ..case(Change::Row, DoubleSale::Forbidden) };
     assert_eq!(fitting(&case), (vec!["postgres-atomic", "mysql-atomic"], vec![]));
@@ -176,7 +186,13 @@ fn a_fixed_ttl_must_outlast_the_work() {
 fn only_available_backends_fit() {
     let case =
         Case { servers: vec![Backend::Postgres], ..case(Change::Row, DoubleSale::Forbidden) };
-    let postgres = vec!["postgres-atomic", "postgres-row", "postgres-optimistic"];
+    let postgres = vec![
+        "postgres-atomic",
+        "postgres-row",
+        "postgres-optimistic",
+        "postgres-skip-locked",
+        "postgres-serializable",
+    ];
     assert_eq!(fitting(&case), (postgres, vec![]));
     assert_eq!(
         rejection(&case, "layered"),

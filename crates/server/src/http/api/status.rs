@@ -43,9 +43,9 @@ use locklab_shop::{
 /// Every strategy.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct StrategiesReply {
-    /// The standard strategies, in display order. This list never changes.
+    /// The built-in strategies, in display order.
     strategies: Vec<StrategyReply>,
-    /// The added strategies, including your own. You select them in the same way.
+    /// Your own strategies. You select them in the same way.
     added: Vec<StrategyReply>,
 }
 
@@ -125,7 +125,7 @@ pub async fn strategies(State(app): State<Arc<App>>, headers: HeaderMap) -> Resp
             mistakes: definition.mistakes().collect(),
         }
     };
-    let strategies = StrategyId::all().filter(|it| !it.is_added()).map(describe).collect();
+    let strategies = StrategyId::built_in().map(describe).collect();
     let added = StrategyId::all().filter(|it| it.is_added()).map(describe).collect();
     Json(StrategiesReply { strategies, added }).into_response()
 }

@@ -21,7 +21,7 @@ struct ShortlistEntry {
     title: &'static str,
     use_if: &'static str,
     risk: &'static str,
-    /// The same approach on other backends.
+    /// The same approach on other backends, and its variants.
     also: &'static [StrategyId],
 }
 
@@ -38,8 +38,9 @@ const SHORTLIST: [ShortlistEntry; 5] = [
         id: StrategyId::PostgresRow,
         title: "Row lock",
         use_if: "The work is short, and stays within one database.",
-        risk: "Requests that wait for one busy row can exhaust the connection pool.",
-        also: &[StrategyId::MysqlRow],
+        risk: "Requests that wait for one busy row can exhaust the connection pool. For a flash \
+               sale, lock one row per unit with SKIP LOCKED.",
+        also: &[StrategyId::MysqlRow, StrategyId::PostgresSkipLocked, StrategyId::MysqlSkipLocked],
     },
     ShortlistEntry {
         id: StrategyId::Safe,
@@ -233,6 +234,7 @@ fn manual_section(strategy: &Definition) -> &'static str {
         _ if strategy.is_custom => "strategies.md#a-lock-of-your-own",
         (Exclusion::None, _) => "how-locks-fail.md#race-condition",
         (Exclusion::Row, _) => "transactions.md#row-locks",
+        (Exclusion::Unit, _) => "transactions.md#one-row-per-unit",
         (Exclusion::Version, _) => "choosing.md#optimistic-locking-or-row-lock",
         (Exclusion::Atomic, _) => "choosing.md#choosing-a-lock",
         (Exclusion::Queue, _) | (_, Expected::ExactOnOneServer | Expected::ExactInLayers) => {

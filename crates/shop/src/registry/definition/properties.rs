@@ -36,7 +36,8 @@ impl Definition {
             || matches!(self.exclusion, Exclusion::Row | Exclusion::Queue) && !self.is_custom
     }
 
-    /// Whether clients retry under contention, so that `retry=` has an effect.
+    /// Whether clients retry under contention. Under the other SQL strategies, `retry=` applies only
+    /// to a transaction that the database has rolled back, as after a deadlock.
     #[must_use]
     pub fn uses_retry_policy(&self) -> bool {
         matches!(self.exclusion, Exclusion::Lease | Exclusion::Version)
@@ -52,6 +53,13 @@ impl Definition {
     #[must_use]
     pub fn locks_rows(&self) -> bool {
         self.steps.contains(&Step::LockRow)
+    }
+
+    /// Whether purchases lock the rows of their units, and not the row of the product. They then
+    /// work in parallel, and commit in any order.
+    #[must_use]
+    pub fn locks_units(&self) -> bool {
+        self.exclusion == Exclusion::Unit && !self.is_custom
     }
 
     /// Whether its leases have fencing tokens, which the store compares.

@@ -3,7 +3,7 @@
 
 use std::collections::HashSet;
 
-use super::{SqlStock, idempotency::now_ms};
+use super::{SqlStock, idempotency::now_ms, transaction::BAR_OF_UNITS, units};
 use crate::{
     history::Record,
     product::Product,
@@ -262,8 +262,11 @@ pub(super) async fn tally(
     session: &mut Session,
     product: &Product,
 ) -> Result<Option<Tally>, BackendError> {
-    let sql = "SELECT initial, stock, sold FROM locklab_products WHERE product = ?";
-    let rows: Vec<(i64, i64, i64)> =
+    let sql = "SELECT initial, stock, sold, bar FROM locklab_products WHERE product = ?";
+    let rows: Vec<(i64, i64, i64, Option<i64>)> =
         session.rows(Op::Tally, sql, &[product.as_str().into()]).await?;
-    Ok(rows.into_iter().next().map(|(initial, stock, sold)| Tally { initial, stock, sold }))
+    match rows.first() {
+        Some((.., Some(BAR_OF_UNITS))) => units::tally(session, product, "").await,
+        row => Ok(row.map(|&(initial, stock, sold, _)| Tally { initial, stock, sold })),
+    }
 }

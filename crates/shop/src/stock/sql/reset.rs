@@ -4,7 +4,10 @@
 
 use tokio::time::Duration;
 
-use super::{SqlStock, transaction::Transaction};
+use super::{
+    SqlStock,
+    transaction::{ReadMode, Transaction},
+};
 use crate::{product::Product, stock::ledger::Generation};
 use locklab_locks::{
     clients::{
@@ -98,8 +101,13 @@ impl SqlStock {
         delete_orders_in_batches(&mut session, name)
             .await
             .map_err(BackendError::into_not_executed)?;
-        let mut transaction = Transaction::begin(session, RESET_WAIT).await?;
+        let mut transaction = Transaction::deferred(session, RESET_WAIT);
         // Locks the product's row first, as every sale does, so that the two cannot deadlock.
+        let row = transaction.read_any(product, ReadMode::ForUpdate).await?;
+        if row.is_some_and(|row| row.is_in_units()) {
+            // Waits for the purchases that hold units, so that their orders are deleted too.
+            transaction.delete_units(product).await?;
+        }
         transaction.change(Op::Reset, &sql, &values).await?;
         for table in ["locklab_orders", "locklab_histories", "locklab_records"] {
             let sql = format!("DELETE FROM {table} WHERE product = ?");

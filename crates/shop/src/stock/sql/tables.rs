@@ -27,6 +27,7 @@ const TABLES: &[Table] = &[
         keys: 1,
     },
     Table { name: "locklab_records", columns: "product, generation, place, batch", keys: 1 },
+    Table { name: "locklab_units", columns: "product, reserve, unit", keys: 1 },
 ];
 
 /// The tables for one kind of database.
@@ -34,12 +35,18 @@ const TABLES: &[Table] = &[
 pub fn of(dialect: Dialect) -> &'static Tables {
     match dialect {
         Dialect::Postgres => &Tables {
-            files: &[include_str!("../../../migrations/postgres/1_shop.sql")],
+            files: &[
+                include_str!("../../../migrations/postgres/1_shop.sql"),
+                include_str!("../../../migrations/postgres/2_units.sql"),
+            ],
             tables: TABLES,
             checks: CHECKS,
         },
         Dialect::MySql => &Tables {
-            files: &[include_str!("../../../migrations/mysql/1_shop.sql")],
+            files: &[
+                include_str!("../../../migrations/mysql/1_shop.sql"),
+                include_str!("../../../migrations/mysql/2_units.sql"),
+            ],
             tables: TABLES,
             checks: CHECKS,
         },

@@ -1,7 +1,7 @@
 //! The SQL transactions in which sales are made.
 //!
 //! Postgres and MySQL have different dialects, and only Postgres can update a row, insert another
-//! and return both in one statement. All transactions are READ COMMITTED: each statement sees what
+//! and return both in one statement. By default, transactions are READ COMMITTED: each statement sees what
 //! was committed when it began, and sees the rows that it locks as they are. Under MySQL's default,
 //! REPEATABLE READ, a plain read after FOR UPDATE sees what was there before the wait (InnoDB
 //! documentation, "Consistent Nonlocking Reads"; it oversold tickets in vendure, pull request
@@ -14,7 +14,7 @@ use tokio::time::{Duration, Instant};
 use crate::{
     product::Product,
     stock::{
-        WriteOutcome,
+        SoldByUnit, WriteOutcome,
         idempotency::{IdempotencyRecord, StoredResult},
         ledger::{Generation, ItemResult, Sold},
     },
@@ -22,7 +22,7 @@ use crate::{
 use locklab_locks::{
     clients::{
         metrics::Op,
-        sql::{Dialect, GRACE, Isolation, Session, SqlClient, Value},
+        sql::{Dialect, GRACE, Isolation, Row, Session, SqlClient, Value},
     },
     error::BackendError,
     token::OwnerToken,
@@ -53,6 +53,29 @@ impl ProductRow {
     pub fn is_at(&self, generation: &Generation) -> bool {
         !self.generation.is_closed() && self.generation == *generation
     }
+
+    /// Whether `locklab_units` has a part of the stock, so that this row lacks it.
+    pub(super) fn is_in_units(&self) -> bool {
+        self.bar == Some(BAR_OF_UNITS)
+    }
+
+    /// Keeps a strategy that sells from this row from using a part of the stock as the whole.
+    fn unless_in_units(self, product: &Product) -> Result<Self, BackendError> {
+        if self.is_in_units() && !self.generation.is_closed() {
+            let cause = Box::new(SoldByUnit(product.clone()));
+            return Err(BackendError::Refused { backend: "the database", cause });
+        }
+        Ok(self)
+    }
+}
+
+/// The `bar` of a product whose units have rows of their own, until its next reset. It is above
+/// every fencing token, so earlier versions, which know no such rows, reject stale writes too.
+pub(super) const BAR_OF_UNITS: i64 = i64::MAX;
+
+/// A fencing token as the database stores it.
+pub(super) fn stored_token(token: u64) -> i64 {
+    i64::try_from(token).unwrap_or(i64::MAX).min(BAR_OF_UNITS - 1)
 }
 
 type Columns = (String, i64, i64, i64, i64, Option<i64>);
@@ -108,7 +131,7 @@ pub struct Selling<'a> {
 /// An open transaction. If it is dropped before it was committed, its connection is closed, and the
 /// database rolls back.
 pub struct Transaction {
-    session: Session,
+    pub(super) session: Session,
     /// How long the transaction waits for each locked row.
     wait: Duration,
     /// Until when it waits for all of them, if it has one time for all.
@@ -126,8 +149,12 @@ impl Transaction {
     }
 
     /// Like [`Self::begin`], but BEGIN is sent with the first statement.
-    pub(crate) fn deferred(mut session: Session, wait: Duration) -> Self {
-        session.defer_begin(Isolation::ReadCommitted, wait);
+    pub(crate) fn deferred(session: Session, wait: Duration) -> Self {
+        Self::deferred_at(Isolation::ReadCommitted, session, wait)
+    }
+
+    fn deferred_at(isolation: Isolation, mut session: Session, wait: Duration) -> Self {
+        session.defer_begin(isolation, wait);
         Self { session, wait: wait + GRACE, until: None }
     }
 
@@ -153,9 +180,18 @@ impl Transaction {
         client: &Arc<SqlClient>,
         until: Instant,
     ) -> Result<Self, BackendError> {
+        Self::isolated_until(Isolation::ReadCommitted, client, until).await
+    }
+
+    /// Like [`Self::deferred_until`], at any isolation level.
+    pub(crate) async fn isolated_until(
+        isolation: Isolation,
+        client: &Arc<SqlClient>,
+        until: Instant,
+    ) -> Result<Self, BackendError> {
         let session = client.session_unless_exhausted(until).await?;
         let wait = until.saturating_duration_since(Instant::now());
-        Ok(Self { until: Some(until), ..Self::deferred(session, wait) })
+        Ok(Self { until: Some(until), ..Self::deferred_at(isolation, session, wait) })
     }
 
     /// Reads the row of a product. `None`: the product was never put on sale.
@@ -168,20 +204,48 @@ impl Transaction {
         product: &Product,
         read_mode: ReadMode,
     ) -> Result<Option<ProductRow>, BackendError> {
+        let row = self.read_any(product, read_mode).await?;
+        row.map(|row| row.unless_in_units(product)).transpose()
+    }
+
+    /// Like [`Self::read`], also for a product whose units have rows of their own.
+    pub(super) async fn read_any(
+        &mut self,
+        product: &Product,
+        read_mode: ReadMode,
+    ) -> Result<Option<ProductRow>, BackendError> {
         let values = [product.as_str().into()];
         let rows: Vec<Columns> = match read_mode {
-            ReadMode::ForUpdate => {
-                if let Some(until) = self.until {
-                    let wait = self.session.wait_less(Op::Begin, until).await;
-                    self.wait = wait.map_err(BackendError::into_not_executed)? + GRACE;
-                }
-                let sql = format!("{COLUMNS} FOR UPDATE");
-                self.session.rows_within(self.wait, Op::LockRow, &sql, &values).await
-            }
+            ReadMode::ForUpdate => self.lock_rows(COLUMNS, &values).await,
             ReadMode::Plain => self.session.rows(Op::Read, COLUMNS, &values).await,
         }
         .map_err(BackendError::into_not_executed)?;
         Ok(rows.into_iter().next().map(row))
+    }
+
+    /// Sends `select` with FOR UPDATE, and waits for its rows.
+    pub(super) async fn lock_rows<T: Row>(
+        &mut self,
+        select: &str,
+        values: &[Value<'_>],
+    ) -> Result<Vec<T>, BackendError> {
+        if let Some(until) = self.until {
+            self.wait = self.session.wait_less(Op::Begin, until).await? + GRACE;
+        }
+        let sql = format!("{select} FOR UPDATE");
+        self.session.rows_within(self.wait, Op::LockRow, &sql, values).await
+    }
+
+    /// Sends several statements in one message, and returns the rows of all.
+    pub(super) async fn batch<T: Row>(
+        &mut self,
+        op: Op,
+        sql: &str,
+        values: &[Value<'_>],
+    ) -> Result<Vec<T>, BackendError> {
+        let wait = if matches!(op, Op::Write) { self.wait } else { Duration::ZERO };
+        let rows = self.session.rows_of_batch(wait, op, sql, values).await;
+        rows.map_err(BackendError::into_not_executed)
     }
 
     /// Sends one statement, and says how many rows matched it.
@@ -251,9 +315,11 @@ impl Transaction {
     /// [`BackendError::Unknown`]: the transaction may be committed, or may still come to be. A
     /// server that is being shut down may answer with an error although it has committed.
     pub async fn commit(mut self) -> Result<(), BackendError> {
-        self.session.run(Op::Commit, "COMMIT").await?;
-        self.session.holds(false);
-        Ok(())
+        let committed = self.session.run(Op::Commit, "COMMIT").await;
+        // A serialization failure at the commit ends the transaction too.
+        let has_ended = matches!(committed, Ok(()) | Err(BackendError::Undone { .. }));
+        self.session.holds(!has_ended);
+        committed
     }
 
     /// Commits if units were sold, and rolls back otherwise.
@@ -294,7 +360,18 @@ pub async fn look(
     let values = [product.as_str().into()];
     let rows: Vec<Columns> =
         session.rows_prepared(Duration::ZERO, Op::Read, COLUMNS, &values).await?;
-    Ok(rows.into_iter().next().map(row))
+    rows.into_iter().next().map(row).map(|row| row.unless_in_units(product)).transpose()
+}
+
+/// What limits the wait of a sale for its row.
+#[derive(Clone, Copy)]
+enum WaitGuard {
+    /// The settings of its session or transaction.
+    Session,
+    /// Its own `lock_timeout`, in PostgreSQL.
+    Within(Duration),
+    /// [`SHORT_WAIT`], in PostgreSQL.
+    Short,
 }
 
 /// Limits the wait of a statement that commits by itself. If it waited for long, it could commit
@@ -315,14 +392,22 @@ pub(super) async fn sell_if_unchanged(
     read: i64,
 ) -> Result<Option<Sold>, BackendError> {
     if session.dialect() == Dialect::Postgres {
-        return match sell_if(&mut session, wait, sale, Some(read), SHORT_WAIT, "").await {
+        return match sell_if(&mut session, wait, sale, Some(read), WaitGuard::Short, "").await {
             Err(BackendError::Contended { .. }) => Ok(None),
             sold => sold,
         };
     }
     // MySQL has no lock timeout below a second, so its COMMIT is a message of its own.
     let mut transaction = Transaction::deferred(session, wait);
-    let sold = sell_if(&mut transaction.session, transaction.wait, sale, Some(read), "", "").await;
+    let sold = sell_if(
+        &mut transaction.session,
+        transaction.wait,
+        sale,
+        Some(read),
+        WaitGuard::Session,
+        "",
+    )
+    .await;
     match sold {
         Ok(Some(_)) => transaction.commit().await?,
         _ => transaction.give_up().await,
@@ -332,20 +417,23 @@ pub(super) async fn sell_if_unchanged(
 
 /// Sells and commits in one message, so that the row is never locked for a round trip. `None` if the
 /// row does not match. The sale may wait for the row, and commit after its client has gone: only
-/// its own conditions may guard it, and no lock.
+/// its own conditions may guard it, and no lock. `wait` is at most the client's `timeout`.
 ///
 /// # Errors
 /// [`BackendError::Unknown`]: the sale may have been applied.
 pub(crate) async fn sell_and_commit(
     session: &mut Session,
     wait: Duration,
+    timeout: Duration,
     sale: &Selling<'_>,
 ) -> Result<Option<Sold>, BackendError> {
     if session.dialect() == Dialect::Postgres {
-        return sell(session, wait, sale).await;
+        // The session has the settings for a wait as long as `timeout`.
+        let guard = if wait < timeout { WaitGuard::Within(wait) } else { WaitGuard::Session };
+        return sell_if(session, timeout, sale, None, guard, "").await;
     }
     session.defer_begin(Isolation::ReadCommitted, wait);
-    let sold = sell_if(session, wait + GRACE, sale, None, "", "; COMMIT").await;
+    let sold = sell_if(session, wait + GRACE, sale, None, WaitGuard::Session, "; COMMIT").await;
     // A failed statement skips the COMMIT, and leaves the transaction open.
     let is_open = sold.is_err() && session.run(Op::Rollback, "ROLLBACK").await.is_err();
     session.holds(is_open);
@@ -363,7 +451,7 @@ pub async fn sell(
     wait: Duration,
     sale: &Selling<'_>,
 ) -> Result<Option<Sold>, BackendError> {
-    sell_if(session, wait, sale, None, "", "").await
+    sell_if(session, wait, sale, None, WaitGuard::Session, "").await
 }
 
 /// The statement that changes the row of a product if it has the wanted generation, version and
@@ -394,6 +482,10 @@ fn update<'a>(
         (" WHERE product = ? AND generation <> ''", Some(product.as_str().into())),
         (" AND generation = ?", generation.map(|it| it.0.as_str().into())),
         (" AND version = ?", number(version)),
+        (
+            " AND COALESCE(bar, 0) < ?",
+            number((change == Change::LessIfEnough).then_some(BAR_OF_UNITS)),
+        ),
         (" AND stock >= ?", number((change == Change::LessIfEnough).then_some(quantity))),
         (" AND stock = ?", number(expected)),
         (" AND (bar IS NULL OR bar <= ?)", expected.map(|_| fencing_token.into())),
@@ -409,19 +501,26 @@ fn update<'a>(
     (sql, values)
 }
 
-/// Sends a sale, with further `conditions` for its row. On MySQL, `last_statement` ends the message.
+/// Sends a sale. On MySQL, `last_statement` ends the message.
 /// See [`update`] for `expected`.
 async fn sell_if(
     session: &mut Session,
     wait: Duration,
     sale: &Selling<'_>,
     expected: Option<i64>,
-    conditions: &str,
+    guard: WaitGuard,
     last_statement: &str,
 ) -> Result<Option<Sold>, BackendError> {
     let Selling { order_id, product, quantity, change, fencing_token, .. } = *sale;
     let (mut update, mut values) = update(session.dialect(), sale, expected);
-    update += conditions;
+    match guard {
+        WaitGuard::Session => {}
+        WaitGuard::Within(wait) => {
+            update += " AND set_config('lock_timeout', CAST(? AS TEXT), true) IS NOT NULL";
+            values.push((wait.as_millis().max(1) as i64).into());
+        }
+        WaitGuard::Short => update += SHORT_WAIT,
+    }
     values.extend([Value::from(order_id.as_str()), quantity.into(), fencing_token.into()]);
     let insert = "INSERT INTO locklab_orders \
                       (order_id, product, quantity, fencing_token, sold, stock_after) \

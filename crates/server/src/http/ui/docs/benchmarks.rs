@@ -72,9 +72,9 @@ mod tests {
     /// A new strategy has no row until the next `make bench`.
     #[test]
     fn every_benchmarked_strategy_has_figures() {
-        let count = Definition::standard().filter_map(|strategy| measured(strategy.name)).count();
-        assert!(count >= 21, "a standard strategy has lost its figures; run `make bench`");
-        for strategy in Definition::standard()
+        let count = Definition::built_in().filter_map(|strategy| measured(strategy.name)).count();
+        assert!(count >= 21, "a strategy has lost its figures; run `make bench`");
+        for strategy in Definition::built_in()
             .filter(|strategy| PAGE.contains(&format!("| `{}`", strategy.name)))
         {
             let found = measured(strategy.name)

@@ -100,7 +100,7 @@ fn only_a_violated_guarantee_is_critical() {
 #[test]
 fn no_alert_recommends_what_the_strategy_already_has() {
     let mut recommendations = 0;
-    for (strategy, oversold) in Definition::standard().flat_map(|it| [(it, 1.0), (it, 99.0)]) {
+    for (strategy, oversold) in Definition::built_in().flat_map(|it| [(it, 1.0), (it, 99.0)]) {
         let mut counts = histograms(&[3.4; 20]);
         (counts.oversold, counts.lost_updates, counts.violations) = (oversold, oversold, 20.0);
         let waits = strategy.has_lock() || strategy.locks_rows() || strategy.name == "queue";
@@ -111,7 +111,7 @@ fn no_alert_recommends_what_the_strategy_already_has() {
             let at = format!("{alert} under {}: {fix}", strategy.name);
             assert!(!fix.contains("start to expire"), "{at}");
             let recommends = |it: &&Definition| fix.contains(&format!("`lock={}`", it.name));
-            for other in Definition::standard().filter(recommends) {
+            for other in Definition::built_in().filter(recommends) {
                 recommendations += 1;
                 assert_ne!(other.name, strategy.name, "{at}");
                 assert!(!(other.renews_leases && strategy.renews_leases), "{at}");
