@@ -389,10 +389,17 @@ fn read_modify_write(case: &Case) -> Advice {
             "choosing.md#database-locks",
         ),
     };
-    let note = (longest_wait(case) > WAIT_MAX).then_some(
-        "One request at a time is too slow for a hot product. Reserve the unit first, then run \
-         your logic.",
-    );
+    let remedy = match case.store() {
+        Store::Redis => {
+            "One request at a time is too slow for a hot product. Reserve the unit first, then run \
+             your logic."
+        }
+        Store::Postgres | Store::MySql => {
+            "One request at a time is too slow for a hot product. Give each unit a row, and claim \
+             it with `FOR UPDATE SKIP LOCKED`. Or reserve the unit first."
+        }
+    };
+    let note = (longest_wait(case) > WAIT_MAX).then_some(remedy);
     Advice { limit: serial_limit(case), note, ..advice }
 }
 
