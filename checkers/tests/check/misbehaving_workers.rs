@@ -81,6 +81,25 @@ async fn a_key_that_changes_during_the_check_is_inconclusive() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_worker_that_dies_with_the_lock_has_not_finished() {
+    for (moment, expected_code, expected) in [
+        ("read", 2, "ended with exit status: 3 before it called $LOCKLAB/read"),
+        ("write", 2, "ended with exit status: 3 before it called $LOCKLAB/write"),
+        ("release", 1, "holder ended with exit status: 3, and it left its key"),
+    ] {
+        let counter = tempfile::NamedTempFile::new().unwrap();
+        let worker =
+            handwritten(&format!("dies {} {moment}", counter.path().display()), LONG_TTL_MS);
+        let (code, report) = report(&["--only=release"], &worker).await;
+        let report = report.to_string();
+        assert_eq!(code, expected_code, "{report}");
+        assert!(report.contains(expected) && !report.contains("--once"), "{report}");
+    }
+}
+
+#[tokio::test]
 async fn a_report_is_written_even_if_the_worker_cannot_be_checked() {
     let folder = tempfile::tempdir().unwrap();
     let page = folder.path().join("card.html");

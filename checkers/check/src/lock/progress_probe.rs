@@ -27,6 +27,9 @@ const REPAIRS_MAX: usize = 3;
 const RUN_ONCE_HINT: &str = "If this guard must let a job run only once, keeping the key is right: \
     check it with --once, or with --rate if it limits calls. If it is a lock, release it before exiting.";
 
+const FAILED_RELEASE_HINT: &str =
+    "Fix the error that ended the worker, and release the lock in a `finally` block.";
+
 /// Each key with its digest.
 type Contents = Vec<(KeyId, String)>;
 
@@ -73,6 +76,24 @@ pub(crate) async fn after_release(
     if waiters.iter().any(|it| it.process.is_stopped() || it.get(History::phase) == Phase::Work) {
         return inconclusive("a waiter stalled, and may have been first in line");
     }
+    let failure = |worker: &Worker| worker.process.status().filter(|status| !status.success());
+    for worker in &case.workers {
+        let has_left_key = |it: &History| {
+            let has_acquired =
+                holders.is_empty() || case.profile.matches_uncontended_acquire(&it.steps);
+            has_acquired && case.profile.abandoned_grant(it).is_some()
+        };
+        let moment = match failure(worker) {
+            _ if worker.get(has_left_key) => "read",
+            Some(_) if worker.get(|it| it.entered.is_some() && it.wrote.is_none()) => "write",
+            _ => continue,
+        };
+        let status = failure(worker).map(|it| format!(" with {it}")).unwrap_or_default();
+        return inconclusive(format!(
+            "a worker acquired the lock, but ended{status} before it called $LOCKLAB/{moment}. If \
+             its client timed out, raise that timeout"
+        ));
+    }
     let name = refused.name();
     let is_contended = case.histories().iter().any(|it| {
         it.name != name
@@ -97,7 +118,12 @@ pub(crate) async fn after_release(
         }
         _ => (Trial::Release, "it left its key", RUN_ONCE_HINT),
     };
-    let detail = format!("the holder finished, but {cause}, so {name} could not acquire the lock");
+    let mut entered = case.workers.iter().filter(|it| it.get(|it| it.entered.is_some()));
+    let (ending, fix) = match entered.find_map(|holder| failure(holder)) {
+        Some(status) if !is_contended => (format!("ended with {status}, and"), FAILED_RELEASE_HINT),
+        _ => ("finished, but".to_owned(), fix),
+    };
+    let detail = format!("the holder {ending} {cause}, so {name} could not acquire the lock");
     Ok(Progress::Blocked(Violation::new(trial, detail, fix, Instant::now()).with(Harm::Blocked)))
 }
 

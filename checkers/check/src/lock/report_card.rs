@@ -143,7 +143,7 @@ impl ReportCard<'_> {
             Harm::Overlap => format!("More than {holders} workers can hold a permit at once."),
             Harm::Unlocked => format!("A worker can do its work without {lease}."),
             Harm::Interference => "A worker can remove or change another worker's lock.".to_owned(),
-            Harm::Blocked => format!("After its holder has finished, {lease} stays taken."),
+            Harm::Blocked => format!("After its holder has exited, {lease} stays taken."),
             Harm::Stranded => {
                 format!("After a crash, {lease} stays taken for longer than its TTL.")
             }
