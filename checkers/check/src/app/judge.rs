@@ -28,6 +28,8 @@ pub(crate) mod refusal;
 pub(crate) mod repeatability;
 pub(crate) mod run_gaps;
 pub(crate) mod serial_orders;
+pub(crate) mod side_effects;
+pub(crate) mod sql_locks;
 pub(crate) mod stack_trace;
 pub(crate) mod success;
 pub(crate) mod suspects;

@@ -185,7 +185,7 @@ fn verdict(verdict: Verdict) -> Vec<String> {
         Verdict::LateRelease => "A client deleted another one's Redis lock.",
         Verdict::NoTtl => "A Redis lock had no TTL after some step.",
         Verdict::LockLeak => "A refused client kept a Redis lock.",
-        Verdict::FailOpen => "A client did not get a Redis lock, and did its work anyway.",
+        Verdict::FailOpen => "A client did not get a Redis or SQL lock, and did its work anyway.",
         Verdict::Leftover => "An operation failed, and the data matches no serial run.",
         Verdict::Deadlock => "A deadlock failed an operation, which did not retry.",
         Verdict::Retry => "Running an idempotent operation again changed the outcome.",
@@ -204,6 +204,9 @@ fn verdict(verdict: Verdict) -> Vec<String> {
         }
         Verdict::InsertOrder => {
             "Two `INSERT … VALUES` list the same unique keys in opposite orders, so they can deadlock."
+        }
+        Verdict::Duplicate => {
+            "A notification, a Redis message, an increment or a script was sent more often than in any serial run. The check is [inconclusive](what-a-pass-proves.md#possible-races) until you fix or accept that."
         }
         Verdict::Reply => "The data matches a serial run, but a response does not.",
         Verdict::Cache => {

@@ -20,6 +20,7 @@ pub(crate) mod saved_runs;
 mod schedules;
 mod serial_runs;
 mod source_probe;
+mod sql_lock_trials;
 mod status;
 mod sweep;
 mod sweep_plan;

@@ -6,7 +6,13 @@ use std::collections::BTreeMap;
 use parking_lot::Mutex;
 use tokio::time::Duration;
 
-use crate::app::model::{statement::parsed::Label, verdict::LockFault};
+use crate::app::model::{
+    statement::{
+        parsed::{Label, Statement},
+        sql_facts::IfLocked,
+    },
+    verdict::LockFault,
+};
 
 /// A process runs one check, so this is global.
 static MISSED: Mutex<Option<Duration>> = Mutex::new(None);
@@ -73,13 +79,17 @@ pub(crate) const LEASE: Duration = Duration::from_secs(60);
 /// The least sleep after which an actor counts as waiting: see [`Timing::stall`].
 const STALL: Duration = Duration::from_millis(1_200);
 
-// Redis locks.
+// Locks.
 
 /// The least TTL of a lock that must not expire during a run.
 pub(crate) const KEPT_LOCK: Duration = Duration::from_secs(10);
 /// For a client to stop waiting for a lock: usually, and if `--require` names `fail-open`.
 const ACQUIRE: Duration = Duration::from_secs(6);
 const REQUIRED_ACQUIRE: Duration = Duration::from_secs(60);
+/// The same for an SQL try-lock, which must outlast the common timeout of 10 s.
+const SQL_ACQUIRE: Duration = Duration::from_secs(12);
+/// For a timeout that a statement names to take effect.
+const TIMEOUT_MARGIN: Duration = Duration::from_secs(2);
 /// Before each of its attempts, so that a busy loop stays within the steps that a run may have.
 pub(crate) const ACQUIRE_ATTEMPT: Duration = Duration::from_millis(10);
 /// For all experiments: at least, at most, and with `--require`.
@@ -89,6 +99,17 @@ pub(crate) const REQUIRED_LOCKS: Duration = Duration::from_secs(900);
 
 pub(crate) fn acquire(required: &[LockFault]) -> Duration {
     if required.contains(&LockFault::FailOpen) { REQUIRED_ACQUIRE } else { ACQUIRE }
+}
+
+/// For a client to stop waiting for an SQL lock. `GET_LOCK` names its timeout, as its last value.
+pub(crate) fn sql_acquire(statement: &Statement, required: &[LockFault]) -> Duration {
+    if statement.is_advisory_lock() && statement.facts.if_locked == IfLocked::Wait {
+        return acquire(required);
+    }
+    let value = statement.clauses.values.last().filter(|_| statement.facts.mentions("get_lock"));
+    let timeout = value.and_then(|it| Duration::try_from_secs_f64(it.parse().ok()?).ok());
+    let timeout = timeout.filter(|it| *it <= REQUIRED_ACQUIRE).unwrap_or_default();
+    SQL_ACQUIRE.max(acquire(required)).max(timeout + TIMEOUT_MARGIN)
 }
 
 // Work after the response.

@@ -35,6 +35,14 @@ fn assert_case(case: &Case) -> Report {
     if name.starts_with("possible-") {
         assert_asks(case, &runs, &report);
     }
+    if report.members("findings", "id").contains(&"duplicate") {
+        assert_eq!(case.judge(&runs, "--strict", None).verdict(), "duplicate");
+        assert_eq!(case.judge(&runs, "--allow duplicate", None).verdict(), "warning duplicate");
+    }
+    if name == "trylock-endless" {
+        assert_eq!(case.judge(&runs, "--require fail-open", None).verdict(), "inconclusive");
+        assert_eq!(case.judge(&runs, "--strict", None).verdict(), "ok");
+    }
 
     let anomalies = report.members("findings", "anomaly").join(", ");
     let text = footers::split(&report.text).map_or_else(|| report.text.clone(), |(text, _)| text);
@@ -49,6 +57,7 @@ fn assert_case(case: &Case) -> Report {
         // With the entries of other findings, a check would make runs that were not saved.
         if ["late-release", "no-ttl", "lock-leak", "fail-open"].contains(&verdict.as_str())
             || is_unraced
+            || name.starts_with("duplicate-")
         {
             let Report { json, text, .. } = case.judge(&runs, "", Some(&file));
             assert_eq!(json["result"], "pass", "{name} does not pass with:\n{file}\n{text}");

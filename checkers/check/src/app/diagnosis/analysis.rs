@@ -163,6 +163,9 @@ pub(crate) fn diagnose(
         differences.first().into_iter().chain(other_order.iter().flat_map(|it| &it.difference));
     steps.extend(shown.flat_map(|difference| failed_run::damaging_writes(&timeline, difference)));
     steps.extend(cycle.iter().flat_map(|edge| [edge.from, edge.to]).chain(culprits.clone()));
+    let effects = run.outcome.side_effects.iter();
+    let repeats = effects.filter(|effect| differences.iter().any(|it| it.name == effect.name));
+    steps.extend(repeats.map(|effect| effect.step).take(2 * SHOWN_MAX));
     add_errors_and_commits(&mut steps, &timeline);
 
     let misses = graph

@@ -40,7 +40,7 @@ pub(crate) enum Anomaly {
     /// The lock ended before the write was committed.
     #[strum(to_string = "Lock released too early")]
     EarlyRelease,
-    /// An operation did not get a Redis lock, and did its work anyway.
+    /// An operation did not get a lock, and did its work anyway.
     #[strum(to_string = "Fail-open lock")]
     FailOpen,
     /// A Redis lock is acquired with a read and a separate write, so both operations got it.

@@ -1,13 +1,19 @@
-//! Explains a fault of a Redis lock, and chooses its fix.
+//! Explains a fault of a lock, and chooses its fix.
 
 use crate::{
     app::{
-        diagnosis::analysis::Diagnosis,
+        diagnosis::{
+            analysis::{self, Diagnosis},
+            anomalies::Anomaly,
+            explanation::{Advice, Explanation},
+        },
         judge::{
+            baseline::Baseline,
             comparison::{record::Source, record_diff::DiffKind},
             impact::Impact,
             locks::Proof,
             outcome::Run,
+            sql_locks::FailOpen,
         },
         model::{
             statement::sql_facts::Kind,
@@ -76,6 +82,34 @@ pub(crate) fn diagnose(
     let has_expired = conditions.expiring.iter().any(|index| conditions.keys[*index] == *key);
     let is_real_time = proof.is_real_time;
     (diagnosis, LockDiagnosis { key: key.clone(), fault, fix, has_expired, is_real_time })
+}
+
+/// The ordinary diagnosis shows the race. Its cause is the refused acquire.
+pub(crate) fn diagnose_sql(fault: &FailOpen, run: &Run, baseline: &Baseline<'_>) -> Diagnosis {
+    let FailOpen { harm, attempt, work } = fault;
+    let Diagnosis { mut steps, differences, .. } = analysis::diagnose(harm, run, baseline, None);
+    let refused = &run.steps[*attempt];
+    let is_acquire =
+        |step: &StepIndex| run.steps[*step].statement.label() == refused.statement.label();
+    let grant =
+        run.answered().find(|step| is_acquire(step) && run.steps[*step].slot != refused.slot);
+    let culprits = Vec::from_iter([attempt].into_iter().chain(work.first()).copied());
+    // One attempt stands for all of them.
+    let ends_attempt = |step: &StepIndex| {
+        run.steps[*step].statement.facts.is_rollback && Some(step) < work.first()
+    };
+    steps.retain(|step| !is_acquire(step) && !ends_attempt(step));
+    steps.extend(culprits.iter().chain(&grant));
+    let cause = format!("{} did not get the lock, but went on without it.", refused.slot);
+    Diagnosis {
+        anomaly: Some(Anomaly::FailOpen),
+        explanation: Some(Explanation::new(cause, Advice::CheckLockResult).at(&culprits)),
+        conflicting_steps: culprits.clone(),
+        culprits,
+        steps,
+        differences,
+        ..Diagnosis::default()
+    }
 }
 
 /// A lock in the database goes at the read that has led to the stale write.

@@ -24,6 +24,11 @@ pub(crate) enum Ambiguity {
         /// Whether a status shows that a second operation is refused, and not just a word in a body.
         has_error_status: bool,
     },
+    /// A side effect occurred more often than in any serial run. Case: `duplicate-push`.
+    RepeatedEffect {
+        /// Whether only its copies with the same values did.
+        is_identical: bool,
+    },
 }
 
 impl Ambiguity {
@@ -32,6 +37,7 @@ impl Ambiguity {
         match self {
             Self::GuardOrCache { is_in_response, .. } => !is_in_response,
             Self::SplitWork { has_error_status } => *has_error_status,
+            Self::RepeatedEffect { .. } => true,
         }
     }
 }

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::app::{
     judge::{
         outcome::{Outcome, Run},
+        sql_locks::SqlTrialRuns,
         window::Window,
     },
     model::{history::Event, verdict::Verdict},
@@ -50,6 +51,7 @@ pub(crate) enum Entry {
     Orders,
     /// That of the finding with this verdict and schedule number.
     Window((Verdict, usize), Window),
+    SqlTrial(Box<SqlTrialRuns>),
 }
 
 #[derive(Clone, Serialize, Deserialize)]
@@ -94,6 +96,7 @@ impl Entry {
             Self::Schedule(ScheduleRuns { run, replays, controls, .. }) => {
                 controls.iter_mut().chain([run]).chain(replays).collect()
             }
+            Self::SqlTrial(runs) => runs.run.iter_mut().chain(&mut runs.replay).collect(),
             Self::Orders | Self::Window(..) => Vec::new(),
         }
     }

@@ -22,7 +22,7 @@ pub(crate) fn of(harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> Vec<Harm> {
     harms.extend(as_call_order(harm.clone()));
     // A possible race was a race with the right data.
     let as_race = || Harm { verdict: Verdict::Race, differences: Vec::new(), ..harm.clone() };
-    harms.extend(harm.ambiguity.is_some().then(as_race));
+    harms.extend((harm.verdict == Verdict::Reply && harm.ambiguity.is_some()).then(as_race));
     let has_draws = !run.outcome.random_members.is_empty();
     harms.extend(has_draws.then(|| with_members_in_names(harm.clone())));
     harms

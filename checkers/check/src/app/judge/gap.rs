@@ -110,6 +110,11 @@ pub(crate) enum Gap {
     /// failure, the check is inconclusive. Add `--lockstep`, or prepare both requests before you
     /// send either. If they cannot overlap in production, run once with `--accept`.
     UnracedPair,
+    /// Locklab could not see what an operation does when it gives up on an SQL lock, usually because
+    /// the operation was still waiting. That is fine if it waits without a limit. Otherwise, shorten
+    /// its wait for the check, or pass `--require fail-open` to wait longer. This gap makes the check
+    /// inconclusive only with that flag, and not with `--strict`.
+    LockWait,
 }
 
 /// Each gap, with what it concerns: statements, columns or keys.

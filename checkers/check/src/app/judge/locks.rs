@@ -11,7 +11,7 @@ mod key_trace;
 pub(crate) mod leak;
 mod release;
 pub(crate) mod stale_holder;
-mod stampede;
+pub(super) mod stampede;
 
 use std::{
     collections::{BTreeMap, BTreeSet},

@@ -19,7 +19,7 @@ use crate::{
             outcome::{Outcome, Run, UnhandledError},
             queue_keys,
             refusal::{self, Refusals},
-            stack_trace,
+            side_effects, stack_trace,
             success::{self, Success},
             worker_names::WorkerNames,
         },
@@ -34,7 +34,7 @@ use crate::{
                 reply::{Conflict, Reply},
                 sql_facts::Kind,
             },
-            step::Step,
+            step::{Step, StepIndex},
         },
         project::{ignored_data::Ignored, operation_pair::OperationPair},
     },
@@ -202,7 +202,13 @@ impl Observer {
             .chain(outcome.keys.values_mut())
             .for_each(|value| record::erase_ports(value, &run.state.ports));
         self.worker_names.rename(&mut outcome.records);
+        let uncompared = (0..run.steps.len()).map(StepIndex);
+        let uncompared = Vec::from_iter(uncompared.filter(|it| !is_compared(&run.steps[*it])));
         run.outcome = outcome;
+        run.outcome.side_effects = uncompared
+            .into_iter()
+            .filter_map(|step| side_effects::of(run, step, ignored))
+            .collect();
         run.outcome.has_deadlock = run.conflicts().contains(&Conflict::Deadlock);
     }
 }

@@ -10,9 +10,12 @@ use serde_json::Value;
 
 use crate::{
     app::{
-        judge::comparison::{
-            pattern::Sample,
-            record::{Record, Source},
+        judge::{
+            comparison::{
+                pattern::Sample,
+                record::{Record, Source},
+            },
+            side_effects::SideEffect,
         },
         model::{
             clock::Clock,
@@ -63,6 +66,8 @@ pub(crate) struct Outcome {
     /// Notifications, published messages, increments and outside lookups. Correct code may send
     /// others under contention, so a difference is only a gap.
     pub messages: Vec<Record>,
+    /// Those that change something. More of them than in any serial run are a possible race.
+    pub side_effects: Vec<SideEffect>,
     /// The Redis keys that operations set, and that still exist.
     pub keys: BTreeMap<KeyId, Value>,
     pub violation: Option<Violation>,

@@ -322,16 +322,6 @@ fn is_skipped_turn(comparison: &Comparison<'_>, difference: &Difference) -> bool
 /// ```
 fn is_shared_work(comparison: &Comparison<'_>, difference: &Difference) -> bool {
     let Comparison { run, baseline, experiment, .. } = comparison;
-    let has_done_part = |role: Role| {
-        let [[own, rival], [first, second]] = [run, baseline.starting_with(role)].map(|run| {
-            [role, role.other()].map(|it| refusal::writes(run, it, &baseline.observer.ignored))
-        });
-        let is_shared = |name: &String| {
-            let rows = |writes: &Writes| writes.get(name).map_or(0, |write| write.rows);
-            rows(&own) < rows(&first) && rows(&own) + rows(&rival) == rows(&first) + rows(&second)
-        };
-        baseline.observer.success(role).is_met(run, role) && first.keys().any(is_shared)
-    };
     let is_serial_reply = |record: &Record| {
         let mut orders = baseline.references.all.iter();
         record.source == Source::Reply
@@ -342,8 +332,23 @@ fn is_shared_work(comparison: &Comparison<'_>, difference: &Difference) -> bool 
             difference,
             Difference::Success(_) | Difference::Failure(_) | Difference::Reply(_)
         )
-        && Role::OPERATIONS.into_iter().all(has_done_part)
+        && shares_work(run, baseline)
         && !run.outcome.records.iter().any(is_serial_reply)
+}
+
+/// Whether each operation has changed only some of the rows that the first of a serial run changes.
+pub(super) fn shares_work(run: &Run, baseline: &Baseline<'_>) -> bool {
+    let has_done_part = |role: Role| {
+        let [[own, rival], [first, second]] = [run, baseline.starting_with(role)].map(|run| {
+            [role, role.other()].map(|it| refusal::writes(run, it, &baseline.observer.ignored))
+        });
+        let is_shared = |name: &String| {
+            let rows = |writes: &Writes| writes.get(name).map_or(0, |write| write.rows);
+            rows(&own) < rows(&first) && rows(&own) + rows(&rival) == rows(&first) + rows(&second)
+        };
+        baseline.observer.success(role).is_met(run, role) && first.keys().any(is_shared)
+    };
+    Role::OPERATIONS.into_iter().all(has_done_part)
 }
 
 /// Admits A's failure if the run is compared with B alone. Any row that A has left behind is a

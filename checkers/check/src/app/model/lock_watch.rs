@@ -1,10 +1,10 @@
-//! The faults that a run injects into Redis keys that may be locks, and the states of those keys.
+//! The faults that a run injects into locks, and the states of the Redis keys that may be locks.
 
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize, Serializer};
 
-use crate::engine::redis_command::KeyId;
+use crate::{app::model::statement::parsed::Label, engine::redis_command::KeyId};
 
 /// An index into [`LockConditions::keys`].
 pub(crate) type KeyIndex = usize;
@@ -19,6 +19,8 @@ pub(crate) struct LockConditions {
     pub is_real_time: bool,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub denial: Option<Denial>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub sql_denial: Option<SqlDenial>,
 }
 
 /// Makes the second request's acquire fail. The first request stays paused until it has failed.
@@ -28,7 +30,16 @@ pub(crate) struct Denial {
     pub failure: AcquireFailure,
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, strum::VariantArray)]
+/// The same for a lock in the database.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct SqlDenial {
+    pub acquire: Label,
+    pub failure: AcquireFailure,
+}
+
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, strum::VariantArray,
+)]
 pub(crate) enum AcquireFailure {
     /// The lock stays taken until the second request stops waiting.
     Timeout,
@@ -81,6 +92,6 @@ pub(crate) struct LockWatch {
 
 impl LockWatch {
     pub(crate) fn is_empty(&self) -> bool {
-        self.conditions.keys.is_empty()
+        self.conditions.keys.is_empty() && self.conditions.sql_denial.is_none()
     }
 }

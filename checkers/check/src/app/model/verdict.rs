@@ -36,6 +36,7 @@ pub(crate) enum Verdict {
     Constraint,
     DoubleDelete,
     InsertOrder,
+    Duplicate,
     Reply,
     Cache,
     Repeat,
@@ -106,7 +107,9 @@ impl Verdict {
             }
             Self::Leftover => self == Self::Invariant,
             Self::Error => self == Self::Deadlock,
-            Self::Constraint | Self::InsertOrder | Self::Reply | Self::Cache => self <= Self::Error,
+            Self::Constraint | Self::InsertOrder | Self::Duplicate | Self::Reply | Self::Cache => {
+                self <= Self::Error
+            }
             _ => false,
         }
     }

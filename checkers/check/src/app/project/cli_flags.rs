@@ -164,7 +164,7 @@ pub struct CheckAppArgs {
     #[arg(long, value_name = "VERDICTS", ignore_case = true, value_delimiter = ',')]
     pub(crate) allow: Vec<Verdict>,
 
-    /// Faults of your Redis locks whose experiments must finish and pass, separated by commas.
+    /// Faults of your locks whose experiments must finish and pass, separated by commas.
     /// `lease-expired` fails the check only if it is listed
     #[arg(long, value_name = "FAULTS", ignore_case = true, value_delimiter = ',')]
     pub(crate) require: Vec<LockFault>,

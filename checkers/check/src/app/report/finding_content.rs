@@ -17,6 +17,7 @@ use crate::{
             },
             graph::Dependency,
             impact::{Impact, Tier},
+            outcome::Run,
         },
         model::{
             statement::{reply::Conflict, sql_facts::Kind},
@@ -48,7 +49,7 @@ pub(super) fn finding(finding: &Finding, operations: &OperationPair<'_>) -> Find
     let transcript = Transcript::new(finding, operations.project.db.dialect());
     let explanation = diagnosis.explanation.as_ref();
     // No --ignore hides that other operations succeed than in any serial run.
-    let can_ignore = harm.verdict != Verdict::LostEvent
+    let can_ignore = !matches!(harm.verdict, Verdict::LostEvent | Verdict::Duplicate)
         && harm.differences.iter().all(|difference| Impact::of(difference) == Impact::Low)
         && harm.serial_successes == run.outcome.succeeded
         && harm.differences.iter().all(|it| !matches!(it.source, Source::Reply | Source::Redis));
@@ -98,7 +99,7 @@ pub(super) fn finding(finding: &Finding, operations: &OperationPair<'_>) -> Find
         question: harm.ambiguity.as_ref().map(|it| question::of(it, operations.project)),
         advice: diagnosis.advice().map(Into::into),
         ignore: Some(ignore).filter(|it| !it.is_empty() && can_ignore),
-        replay: operations.replay(&run.plan, run.fault).map(|it| it.to_string()),
+        replay: replay(run, operations),
         only: operations
             .project
             .recording
@@ -116,11 +117,15 @@ pub(super) fn finding(finding: &Finding, operations: &OperationPair<'_>) -> Find
         lock_remark: lock_wording::remark(lock, operations.project),
         fix: Some(Fix { status: FixStatus::Likely, tried: None, text }),
         guide: Some(lock_wording::GUIDE),
-        // A value of --replay expires no lock.
-        replay: None,
         only: operations.names().map(|_| Vec::from_iter(operations.routes()).join(",")),
         ..content
     }
+}
+
+/// `None` for an experiment on a lock, which a value of `--replay` does not describe.
+pub(super) fn replay(run: &Run, operations: &OperationPair<'_>) -> Option<String> {
+    let replay = operations.replay(&run.plan, run.fault).filter(|_| run.lock_watch.is_empty());
+    replay.map(|it| it.to_string())
 }
 
 /// For example, "Measured: if B runs before A's read of orders, this does not happen."

@@ -14,10 +14,12 @@ use crate::{
                 record::{CALL_ORDER, Source},
                 record_diff::{Cell, DiffKind, MISSING, RecordDiff},
             },
+            harm::Harm,
             outcome::{Run, UnhandledError},
         },
         model::{
             ids::Role,
+            lock_watch::AcquireFailure,
             plan::FaultKind,
             statement::sql_facts::{Kind, Verb},
             verdict::{Severity, Verdict},
@@ -51,6 +53,10 @@ pub(super) fn differences(finding: &Finding) -> Vec<DifferenceContent> {
     let mut seen = BTreeSet::new();
     let mut order = nearest_order(finding);
     for difference in finding.diagnosis.differences.clone() {
+        if let Some(text) = describe_repeat(&difference, &finding.harm) {
+            contents.push(DifferenceContent { summary: text.clone(), text, difference });
+            continue;
+        }
         if seen.insert(describe(&difference, contrast, "")) {
             let text = describe(&difference, contrast, &mem::take(&mut order));
             contents.push(DifferenceContent {
@@ -61,6 +67,20 @@ pub(super) fn differences(finding: &Finding) -> Vec<DifferenceContent> {
         }
     }
     contents
+}
+
+/// `None` unless the harm is a repeated side effect.
+fn describe_repeat(difference: &RecordDiff, harm: &Harm) -> Option<String> {
+    let (Some(Ambiguity::RepeatedEffect { is_identical }), DiffKind::Extra { count, serial_count }) =
+        (&harm.ambiguity, &difference.kind)
+    else {
+        return None;
+    };
+    let name = shorten(&difference.name, 60);
+    let values = if *is_identical { " with the same values" } else { "" };
+    Some(format!(
+        "{name} was sent {count} times{values}, but at most {serial_count} in a serial run"
+    ))
 }
 
 /// Empty if the title holds for both orders.
@@ -243,7 +263,8 @@ pub(super) fn summary(finding: &Finding, operations: &OperationPair<'_>) -> Stri
     let Finding { harm, run, diagnosis, .. } = finding;
     let name =
         |role: Role| if operations.has_one_operation() { "one" } else { role.letter() }.to_owned();
-    let first = diagnosis.differences.first().map(describe_briefly);
+    let first = diagnosis.differences.first();
+    let first = first.map(|it| describe_repeat(it, harm).unwrap_or_else(|| describe_briefly(it)));
     let is_bypass = run.outcome.succeeded.len() > harm.serial_successes.len();
     match (harm.verdict, first, run.outcome.errors.last_key_value()) {
         (Verdict::Race, Some(first), _) if is_bypass => format!("{first}; both succeeded"),
@@ -398,9 +419,21 @@ fn describe_harm(
                 .to_owned(),
         ),
         Verdict::Order => ("Order", format!("with B first, {}", first.unwrap_or_default())),
-        Verdict::LateRelease | Verdict::NoTtl | Verdict::LockLeak | Verdict::FailOpen => {
-            ("Lock", String::new())
+        Verdict::LateRelease | Verdict::NoTtl | Verdict::LockLeak => ("Lock", String::new()),
+        Verdict::FailOpen => {
+            let occasion = match run.lock_watch.conditions.sql_denial.map(|it| it.failure) {
+                Some(AcquireFailure::Error) => "gets an error when it asks",
+                _ => "gives up waiting",
+            };
+            let result = lock_wording::damage(finding, first);
+            (
+                "Fail-open lock",
+                format!(
+                    "a client that {occasion} for an SQL lock goes on without the lock: {result}"
+                ),
+            )
         }
+        Verdict::Duplicate => ("Duplicate", first.unwrap_or_default()),
         Verdict::Reply if matches!(harm.ambiguity, Some(Ambiguity::SplitWork { .. })) => {
             let reply = first.map(|it| format!(", and {it}")).unwrap_or_default();
             ("Reply", format!("each operation did only a part of the work{reply}"))

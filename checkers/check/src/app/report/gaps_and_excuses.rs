@@ -123,6 +123,9 @@ fn describe(gap: Gap, count: usize, subjects: Vec<String>, pairs: &[&PairResult<
         Gap::KeyInUse => {
             format!("Stripe's 409 for an idempotency key in use was not tried at {subjects}")
         }
+        Gap::LockWait => {
+            format!("Locklab did not see what a client does when it gives up on `{first}`")
+        }
         Gap::UnrepeatedWarning => format!("a warning ({subjects}) did not show again in a replay"),
     }
 }

@@ -10,7 +10,7 @@ use crate::{
         model::{
             coverage::Shard,
             ids::Role,
-            verdict::{Severity, Verdict},
+            verdict::{LockFault, Severity, Verdict},
         },
         project::{accepted, operation_pair::OperationPair, settings::Project},
         report::{
@@ -85,10 +85,9 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
     let mut caveats = caveats(check, &passing.collect::<Vec<_>>());
     caveats.gaps.extend(check.recording.iter().flat_map(gaps_and_excuses::gaps_of_recording));
     // An unraced pair has a reason of its own, unless it is accepted.
-    let strict_gap = caveats.gaps.iter().find(|gap| gap.id != Gap::UnracedPair);
-    let strict_gap = strict_gap.filter(|_| check.project.is_strict && failure.is_none());
-    let reason =
-        reason.or_else(|| Some(format!("{}, which --strict does not accept", strict_gap?.text)));
+    let mut gaps =
+        caveats.gaps.iter().filter(|gap| gap.id != Gap::UnracedPair && failure.is_none());
+    let reason = reason.or_else(|| gaps.find_map(|gap| rejected_gap(gap, check.project)));
     let blocked = check.testbed.blocked_services.clone();
     let reason = blocked.into_iter().chain(reason).reduce(|one, next| format!("{one}\n{next}"));
     // A pass has no reason, so the scope has this advice too.
@@ -335,8 +334,18 @@ fn doubt(pair: &PairResult<'_>, project: &Project, caveats: &Caveats) -> Option<
                 .to_owned(),
         );
     }
-    let gap = caveats.gaps.first().filter(|_| project.is_strict)?;
-    Some(format!("{}, which --strict does not accept", gap.text))
+    caveats.gaps.iter().find_map(|gap| rejected_gap(gap, project))
+}
+
+/// Why a gap is no pass, if a flag says so. A correct client may wait for its lock without a limit.
+fn rejected_gap(gap: &Tally<Gap>, project: &Project) -> Option<String> {
+    let flag = match gap.id {
+        Gap::LockWait => {
+            project.required.contains(&LockFault::FailOpen).then_some("--require fail-open")
+        }
+        _ => project.is_strict.then_some("--strict"),
+    };
+    Some(format!("{}, which {} does not accept", gap.text, flag?))
 }
 
 /// A schedule that looked wrong, and has become neither a finding nor a pass.
@@ -355,7 +364,7 @@ fn unconfirmed(pair: &PairResult<'_>) -> Option<String> {
         ));
     }
     let (harm, run) = pair.unrepeated.as_ref()?;
-    let replay = pair.baseline.operations.replay(&run.plan, run.fault);
+    let replay = finding_content::replay(run, &pair.baseline.operations);
     Some(format!(
         "a schedule had the verdict `{}` once{}, but not when it was replayed. The operation may \
          depend on timing or chance.{}",

@@ -95,7 +95,7 @@ fn claim(verdict: Verdict) -> Claim {
         Verdict::LateRelease => "no client deletes the Redis lock of another",
         Verdict::NoTtl => "a Redis lock always has a TTL",
         Verdict::LockLeak => "a refused client releases its Redis lock",
-        Verdict::FailOpen => "a client that does not get a Redis lock does no harm",
+        Verdict::FailOpen => "a client that does not get a lock does no harm",
         Verdict::Error => "no operation ends with an error that no serial run has",
         Verdict::Procedure => "every round trip can be paused",
         Verdict::Constraint => {
@@ -103,6 +103,7 @@ fn claim(verdict: Verdict) -> Claim {
         }
         Verdict::DoubleDelete => "only one of two deletes of a row succeeds",
         Verdict::InsertOrder => "inserts list their unique keys in one order",
+        Verdict::Duplicate => "no side effect occurs more often than in a serial run",
         Verdict::Reply => "the replies are those of a serial run",
         Verdict::Cache => "the Redis values are those of a serial run",
         Verdict::Repeat => "a retry neither repeats nor loses an email or a call",

@@ -151,7 +151,12 @@ pub(super) fn caveat(locks: &[LockContent]) -> Option<String> {
 /// Whether `--require` has had no lock to test.
 pub(super) fn lacks_required_lock(result: &CheckResult<'_>) -> bool {
     let project = result.project;
-    !project.required.is_empty() && project.replay.is_none() && result.locks.is_empty()
+    let has_sql_lock = project.required.contains(&LockFault::FailOpen)
+        && result.pairs.iter().any(|pair| pair.has_sql_lock);
+    !project.required.is_empty()
+        && project.replay.is_none()
+        && result.locks.is_empty()
+        && !has_sql_lock
 }
 
 /// The clause about experiments that did not run.

@@ -46,21 +46,26 @@ pub(super) fn capitalized(text: &str) -> String {
         .collect()
 }
 
-/// The name of a fault, and what happened. `difference` is the gravest one in the data.
-pub(super) fn fault(
-    Finding { run, harm, .. }: &Finding,
-    lock: &LockDiagnosis,
-    difference: Option<String>,
-    project: &Project,
-) -> (&'static str, String) {
-    let key = key(&lock.key, project);
-    let result = difference.unwrap_or_else(|| match run.outcome.violation {
+/// What a fault has done to the data. `difference` is the gravest one.
+pub(super) fn damage(Finding { run, harm, .. }: &Finding, difference: Option<String>) -> String {
+    difference.unwrap_or_else(|| match run.outcome.violation {
         Some(_) => "a query of --invariant returns rows".to_owned(),
         None if harm.serial_successes.len() < 2 => {
             "both do the work, though the second should be refused".to_owned()
         }
         None => "the data matches no serial run".to_owned(),
-    });
+    })
+}
+
+/// The name of a fault, and what happened. `difference` is the gravest one in the data.
+pub(super) fn fault(
+    finding @ Finding { run, .. }: &Finding,
+    lock: &LockDiagnosis,
+    difference: Option<String>,
+    project: &Project,
+) -> (&'static str, String) {
+    let key = key(&lock.key, project);
+    let result = damage(finding, difference);
     match lock.fault {
         LockFault::LeaseExpired => (
             "Expired lock",

@@ -20,6 +20,11 @@ pub(super) fn of(ambiguity: &Ambiguity, project: &Project) -> Question {
                 ),
             }
         }
+        Ambiguity::RepeatedEffect { .. } => Question {
+            text: "May this side effect happen twice?".to_owned(),
+            if_broken: "If each one causes work, such as an email or a payment, this is a bug: claim the work with one atomic write, and send it only if that write succeeded.".to_owned(),
+            if_correct: "If its receiver is idempotent, or it is only a statistic, this is harmless: run once with --accept.".to_owned(),
+        },
         Ambiguity::SplitWork { .. } => {
             let fix = if project.db.is_sql() {
                 "take all items in one transaction, and roll back if one is gone"

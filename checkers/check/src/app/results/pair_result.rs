@@ -8,7 +8,10 @@ use std::{
 use serde::{Deserialize, Serialize};
 
 use crate::app::{
-    diagnosis::{analysis, fingerprint},
+    diagnosis::{
+        analysis::{self, Diagnosis},
+        fingerprint, lock_faults,
+    },
     judge::{
         baseline::Baseline,
         baseline_gaps, credibility,
@@ -17,6 +20,7 @@ use crate::app::{
         harm::Harm,
         outcome::Run,
         pass_gaps, run_gaps, serial_orders,
+        sql_locks::{self, Reaction, SqlTrial, SqlTrialRuns},
         suspects::{self, Confirmation},
         tolerances::Excuse,
         window::{Symptoms, Window},
@@ -80,6 +84,9 @@ pub(crate) struct PairResult<'a> {
     /// In the order in which they were found.
     pub findings: Vec<Finding>,
     pub locks: Vec<LockResult<'a>>,
+    /// Those that its schedules call for, and that have not run yet.
+    pub sql_trials: Vec<SqlTrial>,
+    pub has_sql_lock: bool,
     pub progress: Progress,
     /// Those of each schedule with one pause that has run.
     pub symptoms: BTreeMap<Plan, Symptoms>,
@@ -122,6 +129,8 @@ impl<'a> PairResult<'a> {
             suspect: None,
             findings: Vec::new(),
             locks: Vec::new(),
+            sql_trials: Vec::new(),
+            has_sql_lock: false,
             progress: Progress::default(),
             symptoms: BTreeMap::new(),
             stalled: 0,
@@ -146,6 +155,10 @@ impl<'a> PairResult<'a> {
             } else {
                 fingerprint::symptoms(run, &self.baseline)
             };
+            let is_harmless = symptoms.harms.keys().all(|verdict| *verdict > Verdict::Procedure);
+            if is_harmless && !self.baseline.operations.is_retry {
+                self.sql_trials.extend(sql_locks::trials(run));
+            }
             self.symptoms.insert(run.plan.clone(), symptoms);
         }
 
@@ -186,6 +199,35 @@ impl<'a> PairResult<'a> {
                 harms.into_iter().for_each(|harm| self.add_finding(harm, run.clone(), *number));
             }
         }
+    }
+
+    /// Judges a trial of an SQL lock.
+    pub(crate) fn add_sql_trial(&mut self, runs: &SqlTrialRuns) -> Option<Reaction> {
+        if let Some(evidence) = &mut self.baseline.evidence {
+            evidence.entries.push(Entry::SqlTrial(Box::new(runs.clone())));
+        }
+        self.has_sql_lock = true;
+        let [reaction, replayed] =
+            [&runs.run, &runs.replay].map(|run| sql_locks::reaction(run.as_ref()?, &self.baseline));
+        match (&reaction, &runs.run) {
+            (Some(Reaction::Fault(fault)), Some(run)) => {
+                let harm = Harm { verdict: Verdict::FailOpen, ..fault.harm.clone() };
+                if matches!(replayed, Some(Reaction::Fault(_))) {
+                    let diagnosis = lock_faults::diagnose_sql(fault, run, &self.baseline);
+                    let finding =
+                        self.diagnosed(harm, run.clone(), diagnosis, self.schedules(), false);
+                    self.findings.push(finding);
+                    self.update_severities();
+                } else {
+                    self.unrepeated.get_or_insert((harm, run.clone()));
+                }
+            }
+            (None | Some(Reaction::StillWaiting), _) => {
+                gap::add(&mut self.gaps, Gap::LockWait, [runs.statement.clone()]);
+            }
+            _ => {}
+        }
+        reaction
     }
 
     /// Adds a finding if the two serial orders leave different values.
@@ -276,6 +318,17 @@ impl<'a> PairResult<'a> {
 
     fn finding(&self, harm: Harm, run: Run, schedule_number: usize, is_accepted: bool) -> Finding {
         let diagnosis = analysis::diagnose(&harm, &run, &self.baseline, None);
+        self.diagnosed(harm, run, diagnosis, schedule_number, is_accepted)
+    }
+
+    fn diagnosed(
+        &self,
+        harm: Harm,
+        run: Run,
+        diagnosis: Diagnosis,
+        schedule_number: usize,
+        is_accepted: bool,
+    ) -> Finding {
         let fingerprint = fingerprint::of(&harm, &run, &diagnosis, &self.baseline);
         let severity = self.severity(&harm, &fingerprint, is_accepted);
         Finding {
@@ -303,6 +356,7 @@ impl<'a> PairResult<'a> {
         let Progress { is_replay, is_out_of_time, is_unfinished, .. } = self.progress;
         !(is_replay || is_out_of_time || is_unfinished)
             && self.unrepeated.is_none()
+            && !self.gaps.contains_key(&Gap::LockWait)
             && self.missing_schedules().iter().all(|(_, count)| *count == 0)
     }
 

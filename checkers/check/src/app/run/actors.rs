@@ -491,9 +491,13 @@ impl<'a, 'b> Actors<'a, 'b> {
                 self.require_traffic(slot).await?;
                 break;
             }
-            // A wait in the database is for the holder's row, and no longer for its key.
-            let is_in_database =
-                |it: &Step| it.stage == Stage::Sent && it.statement.kind != Kind::Redis;
+            // Any other wait in the database is for the holder's row, and no longer for its lock.
+            let acquire = self.conditions.locks.sql_denial.map(|denial| denial.acquire);
+            let is_in_database = |Step { stage, statement, .. }: &Step| {
+                *stage == Stage::Sent
+                    && statement.kind != Kind::Redis
+                    && Some(statement.label()) != acquire
+            };
             let can_wait = can_wait
                 && (!self.is_denied(slot) || self.find_step(slot, is_in_database).is_some());
             if can_wait && sleep > self.timing.stall() + self.timing.linger {

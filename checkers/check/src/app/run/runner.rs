@@ -167,7 +167,9 @@ impl<'a> Runner<'a> {
         for store in &mut self.testbed.stores {
             store.gap_locked.extend(run.gap_locked_tables().cloned());
         }
-        if conditions.fault.is_some_and(|fault| fault.kind == FaultKind::WriteError) {
+        if conditions.fault.is_some_and(|fault| fault.kind == FaultKind::WriteError)
+            || conditions.locks.sql_denial.is_some()
+        {
             self.recover_from_error(&run).await?;
         }
         let clock = Clock { start, length: clock::unix_now() - start };

@@ -1,4 +1,4 @@
-//! Makes the runs that judge the application's Redis locks. They follow the pairs, and have a time
+//! Makes the runs that judge the application's locks. They follow the pairs, and have a time
 //! limit of their own, so that they change no other result.
 
 use std::{
@@ -34,9 +34,9 @@ use crate::{
 
 /// What a job's testbed needs before its next run.
 #[derive(Clone, Copy, Default)]
-struct Repairs {
+pub(super) struct Repairs {
     /// Whether its last run was cut short.
-    needs_recovery: bool,
+    pub needs_recovery: bool,
     /// Whether its processes have restarted, and have yet to fill their caches.
     is_cold: bool,
 }
@@ -51,7 +51,9 @@ impl<'a> Check<'a> {
         context.set_status(String::new());
         let repairs = Repairs { needs_recovery: context.is_time_up(), is_cold: false };
         let mut repairs = vec![repairs; self.runners.len()];
-        if self.study_locks(&mut repairs, stop).await {
+        let has_studies = self.study_locks(&mut repairs, stop).await;
+        self.deny_sql_locks(&mut repairs, stop).await;
+        if has_studies {
             let located = unless_stopped(stop, Box::pin(self.locate_locks(&mut repairs))).await;
             if let Err(Inconclusive { reason, .. }) = located {
                 context.notify(&format!(
@@ -231,7 +233,7 @@ async fn run_trials<'a>(
     Ok(())
 }
 
-async fn repair(
+pub(super) async fn repair(
     runner: &mut Runner<'_>,
     repairs: &mut Repairs,
     operations: &OperationPair<'_>,
@@ -249,7 +251,7 @@ async fn repair(
 }
 
 /// Makes the serial runs that could explain the data of a run.
-async fn add_references(
+pub(super) async fn add_references(
     runner: &mut Runner<'_>,
     baseline: &mut Baseline<'_>,
     run: &mut Run,

@@ -177,6 +177,7 @@ impl SavedResult {
                 match entry {
                     Entry::Reference(run) => pair.baseline.add_reference(run),
                     Entry::Schedule(schedule) => pair.add_schedule(&schedule),
+                    Entry::SqlTrial(runs) => drop(pair.add_sql_trial(&runs)),
                     Entry::Orders => pair.compare_orders(),
                     Entry::Window(finding, window) => pair.add_window(finding, &window),
                 }

@@ -8,7 +8,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{Assessment, Obstacle, Proof, key_trace::KeyTrace};
+use super::{Assessment, Obstacle, Proof, key_trace::KeyTrace, stampede};
 use crate::app::{
     judge::{
         baseline::Baseline, comparison::record_diff::RecordDiff, harm::Harm, outcome::Run,
@@ -74,7 +74,10 @@ impl Assessment<'_> {
         else {
             return Ok(None);
         };
-        if self.is_stampede(key, run, &harm) {
+        let serial = self.serial;
+        let held = (0..self.holder_steps).filter(|step| serial.before(*step, key).exists());
+        let work = held.map(|step| serial.step(step)).filter(|it| self.is_work(serial.run, it));
+        if stampede::is_stampede(serial.run, work.collect(), run, &harm) {
             return Ok(None);
         }
 

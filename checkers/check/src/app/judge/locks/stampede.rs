@@ -6,7 +6,6 @@
 //! B:                                          …, INCR misses, SETEX quote
 //! ```
 
-use super::Assessment;
 use crate::app::{
     judge::{
         cache_fill::{self, KeyUse, LaterWork},
@@ -17,44 +16,37 @@ use crate::app::{
         harm::Harm,
         outcome::Run,
     },
-    model::{
-        ids::Role, lock_watch::KeyIndex, redis_key, statement::reply::Reply, step::Step, tokens,
-    },
+    model::{ids::Role, redis_key, statement::reply::Reply, step::Step, tokens},
 };
 
-impl Assessment<'_> {
-    /// Whether the holder only fills a cache and counts under this lock, and a harm of `run` is only
-    /// in those counters.
-    pub(super) fn is_stampede(&self, key: KeyIndex, run: &Run, harm: &Harm) -> bool {
-        let serial = self.serial;
-        let fills = |step: &Step| {
-            let usage = |key| cache_fill::classify(serial.run, step.role(), key, LaterWork::Absent);
-            let keys = &step.statement.keys;
-            !keys.is_empty()
-                && keys.iter().all(|key| match usage(key) {
-                    KeyUse::Fill => true,
-                    // A guard would turn the second operation away.
-                    KeyUse::FillOrGuard => harm.serial_successes == run.outcome.succeeded,
-                    KeyUse::Other => false,
-                })
-        };
-        let held = (0..self.holder_steps).filter(|step| serial.before(*step, key).exists());
-        let work = held.map(|step| serial.step(step)).filter(|it| self.is_work(serial.run, it));
-        let others = Vec::from_iter(work.filter(|step| !only_counts(serial.run, step)));
-        let is_statistic = |diff: &RecordDiff| {
-            // Only a serial run has a hit to count.
-            [run, serial.run].into_iter().any(|run| {
-                run.steps.iter().any(|step| is_counted_by(step, diff) && only_counts(run, step))
+/// Whether the holder only fills a cache and counts, and a harm of `run` is only in those counters.
+/// `work` is what it writes under the lock in the run `serial`.
+pub(crate) fn is_stampede(serial: &Run, mut work: Vec<&Step>, run: &Run, harm: &Harm) -> bool {
+    let fills = |step: &Step| {
+        let usage = |key| cache_fill::classify(serial, step.role(), key, LaterWork::Absent);
+        let keys = &step.statement.keys;
+        !keys.is_empty()
+            && keys.iter().all(|key| match usage(key) {
+                KeyUse::Fill => true,
+                // A guard would turn the second operation away.
+                KeyUse::FillOrGuard => harm.serial_successes == run.outcome.succeeded,
+                KeyUse::Other => false,
             })
-        };
+    };
+    work.retain(|step| !only_counts(serial, step));
+    let is_statistic = |diff: &RecordDiff| {
+        // Only a serial run has a hit to count.
+        [run, serial].into_iter().any(|run| {
+            run.steps.iter().any(|step| is_counted_by(step, diff) && only_counts(run, step))
+        })
+    };
 
-        Role::OPERATIONS.into_iter().all(|role| serial.run.has_ended_well(role))
-            && run.outcome.violation.is_none()
-            && !others.is_empty()
-            && others.into_iter().all(fills)
-            && !harm.differences.is_empty()
-            && harm.differences.iter().all(is_statistic)
-    }
+    Role::OPERATIONS.into_iter().all(|role| serial.has_ended_well(role))
+        && run.outcome.violation.is_none()
+        && !work.is_empty()
+        && work.into_iter().all(fills)
+        && !harm.differences.is_empty()
+        && harm.differences.iter().all(is_statistic)
 }
 
 /// Whether a step may be a count in a key or a table that no step of the run reads.

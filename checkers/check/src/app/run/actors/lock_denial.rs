@@ -9,7 +9,7 @@ use crate::{
         model::{
             history::Event,
             ids::Slot,
-            lock_watch::{AcquireFailure, Denial},
+            lock_watch::{AcquireFailure, Denial, SqlDenial},
             step::{Stage, StepIndex, Tampering},
         },
         waits,
@@ -38,6 +38,9 @@ impl Actors<'_, '_> {
     /// Applies the run's denial to a step that is about to be sent.
     pub(super) async fn deny_lock(&mut self, slot: Slot, index: StepIndex) -> Fallible<()> {
         let locks = &self.conditions.locks;
+        if let Some(denial) = locks.sql_denial {
+            self.deny_sql_lock(denial, slot, index).await;
+        }
         let Some(Denial { key, failure }) = locks.denial else { return Ok(()) };
         let names_key =
             self.traffic.borrow().steps[index].statement.keys.contains(&locks.keys[key].1);
@@ -65,5 +68,24 @@ impl Actors<'_, '_> {
             AcquireFailure::Disconnect => self.testbed.gate().tamper(index, Tampering::LoseReply),
         }
         Ok(())
+    }
+
+    async fn deny_sql_lock(&mut self, denial: SqlDenial, slot: Slot, index: StepIndex) {
+        let statement = self.traffic.borrow().steps[index].statement.clone();
+        if statement.label() != denial.acquire || !self.has_paused_rival(slot) {
+            return;
+        }
+        let is_error = denial.failure == AcquireFailure::Error;
+        if self.denied_until.is_none() {
+            let required = &self.operations.project.required;
+            let limit = waits::sql_acquire(&statement, required);
+            let end = *self.denied_until.insert(Instant::now() + limit);
+            self.deadline =
+                if is_error { end + waits::AFTER_REJECTION } else { self.deadline + limit };
+        }
+        time::sleep(waits::ACQUIRE_ATTEMPT).await;
+        if is_error {
+            self.testbed.gate().tamper(index, Tampering::Reject);
+        }
     }
 }
