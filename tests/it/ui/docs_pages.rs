@@ -173,6 +173,8 @@ async fn search_answers_questions() {
         ("optimistic vs pessimistic locking", "choosing.md"),
         ("cache stampede", "choosing.md#cache-stampede"),
         ("Why is my load test slow?", "bottlenecks.md"),
+        ("what does busy mean", "http.md#busy"),
+        ("why 429", "http.md#429"),
         ("getting started", "watching.md"),
         ("change the port", "running.md"),
         ("How do I run it in Docker?", "running.md#containers"),

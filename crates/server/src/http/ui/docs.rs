@@ -26,8 +26,8 @@ use locklab_api::{
 /// The longest search query, in characters.
 const QUERY_MAX: usize = 200;
 
-/// The pages whose tables define terms and strategies.
-const DEFINING_PAGES: [&str; 3] = ["check-glossary.md", "glossary.md", "strategies.md"];
+/// The pages whose tables define terms, strategies and outcomes.
+const DEFINING_PAGES: [&str; 4] = ["check-glossary.md", "glossary.md", "http.md", "strategies.md"];
 
 /// A page of the manual.
 struct ManualPage {

@@ -9,7 +9,7 @@ pub struct Document {
     pub html: String,
     /// The first one is the text between the title and the next heading.
     pub sections: Vec<Section>,
-    /// The table rows that define a term or a strategy. Their text is in no section.
+    /// The table rows that define something, such as a term. Their text is in no section.
     pub definitions: Vec<Section>,
 }
 
@@ -21,7 +21,7 @@ pub struct Section {
     pub text: String,
 }
 
-/// If the page `defines`, each row of a table of terms or strategies is a definition.
+/// If the page `defines`, each row of a table of terms, strategies, outcomes or statuses is a definition.
 pub fn render(markdown: &str, defines: bool) -> Document {
     let mut parser = Parser::new_ext(markdown, Options::ENABLE_TABLES).into_offset_iter();
     let mut events = Vec::new();
@@ -68,7 +68,8 @@ pub fn render(markdown: &str, defines: bool) -> Document {
             }
             Event::Start(Tag::TableHead) => {
                 let first = first_cell(&markdown[range]);
-                is_defining_table = defines && ["term", "strategy"].contains(&&*first);
+                is_defining_table =
+                    defines && ["term", "strategy", "outcome", "status"].contains(&&*first);
                 events.push(event);
             }
             Event::Start(Tag::TableRow) if is_defining_table => {
