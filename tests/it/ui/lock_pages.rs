@@ -167,7 +167,7 @@ async fn every_process_lists_the_locks_and_products_of_all() {
                     == "sold"
         })
         .await;
-        let held = format!("{second}/purchase?{query}&ttl=90s&{}", hold_at("work"));
+        let held = format!("{second}/purchase?{query}&ttl=60s&{}", hold_at("work"));
         purchases.push(tokio::spawn(reqwest::Client::new().post(held).send()));
     }
     let holders = "#locks td strong";
