@@ -159,7 +159,7 @@ async fn first_page_says_why_the_example_cannot_run() {
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn a_lesson_fits_one_screen() {
-    assert_lessons_fit(&[("two-servers", "Each process has its own mutex")]).await;
+    assert_lessons_fit(&[("two-servers", "2 processes has its own mutex")]).await;
 }
 
 /// Most of these lessons run with real TTLs of 2 s or less.
@@ -168,10 +168,10 @@ async fn a_lesson_fits_one_screen() {
 #[cfg(feature = "slow-tests")]
 async fn exhaustive_every_lesson_fits_one_screen() {
     assert_lessons_fit(&[
-        ("no-lock", "read the same stock before any"),
+        ("no-lock", "Nothing kept the buyers apart"),
         ("missing-ttl", "Its lock has no TTL"),
         ("late-release", "freed the second buyer's lock"),
-        ("long-work", "expired while its holder was still working"),
+        ("long-work", "the lock expired before the purchase ended"),
         ("pause", "could not renew its lock"),
         ("crash", "never released its lock"),
         ("deadlock", "held one lock and waited for a second lock"),

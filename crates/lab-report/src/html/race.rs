@@ -238,8 +238,11 @@ impl<'a> StrategyRace<'a> {
                         (self.heading())
                         @if view == View::Report { small { (prose(&sentence(&self.part.title))) } }
                     }
-                    p.result { strong class=(class) { (verdict) } (self.count()) }
-                    div { (self.failures()) (self.figures(duration_ns)) }
+                    div {
+                        p.result { strong class=(class) { (verdict) } (self.count()) }
+                        (self.failures())
+                    }
+                    div { (self.figures(duration_ns)) }
                 }
                 div.how {
                     p.why {
