@@ -27,9 +27,9 @@ use crate::support::{
 
 const POOLS: [&str; 4] = ["--postgres-pool-size", "30", "--mysql-pool-size", "30"];
 
-/// The code with which its database says that a row was waited for long enough.
-fn timed_out(strategy: &Definition) -> &'static str {
-    if strategy.store == Store::MySql { "1205" } else { "55P03" }
+/// The codes with which its database says that a row was waited for long enough.
+fn timed_out(strategy: &Definition) -> &'static [&'static str] {
+    if strategy.store == Store::MySql { &["1205", "1969", "3024", "3572"] } else { &["55P03"] }
 }
 
 fn error(reply: &Reply) -> &str {
@@ -104,6 +104,46 @@ async fn externally_locked_row_is_busy() {
     }
 }
 
+/// InnoDB's own timeout counts whole seconds, and has the code 1205. Another code shows that
+/// `wait` has ended the statement.
+#[tokio::test]
+async fn mysql_waits_for_a_row_for_less_than_a_second() {
+    let backends = Backends::with_databases().await;
+    let server = backends.server(&[]);
+    server.reset_each(&["p", "free"], 2).await;
+    let (_postgres, mut mysql) = lock_row(&backends).await;
+    let cart = json!({ "items": [{ "product": "free" }, { "product": "p" }] });
+    // A first attempt may spend its wait on a new connection.
+    until("the statement's time limit ends a cart's wait", async || {
+        let reply = server.post_json("/purchase?lock=mysql-row&wait=200ms", &cart).await;
+        let reply = reply.assert_outcome("busy");
+        ["1969", "3024"].iter().any(|code| error(&reply).contains(code))
+    })
+    .await;
+    let last_statement = "SELECT COUNT(*) FROM information_schema.processlist \
+                          WHERE db = DATABASE() AND info LIKE '%product = _p_ FOR UPDATE%' \
+                          AND id <> CONNECTION_ID()";
+    // With NOWAIT, a statement cannot be seen waiting, as it would be for a second without.
+    let buy = server.post("/purchase?product=p&lock=mysql-row&wait=0");
+    let watch = async {
+        let mut sightings = 0;
+        while sightings < 5 {
+            sightings += backends.mysql.fetch::<i64>(last_statement).await;
+            time::sleep(Duration::from_millis(100)).await;
+        }
+    };
+    tokio::select! {
+        reply = buy => drop(reply.assert_outcome("busy")),
+        () = watch => panic!("wait=0 has waited for the row"),
+    }
+    mysql.execute("ROLLBACK").await.unwrap();
+    for product in ["p", "free"] {
+        let buy = format!("/purchase?product={product}&lock=mysql-row&wait=60s");
+        server.post(&buy).await.assert_outcome("sold");
+        assert_eq!(server.audit_for("mysql-row", product).await["sold"], 1, "busy buys nothing");
+    }
+}
+
 /// Under every strategy, a wait for a locked row ends with the database's own error, is not
 /// retried, and sells nothing later.
 #[tokio::test]
@@ -138,7 +178,7 @@ async fn a_wait_for_a_locked_row_times_out_in_the_database() {
                     );
                     let failure = format!("{:?}", receipt.failure);
                     assert!(
-                        failure.contains(timed_out(definition)),
+                        timed_out(definition).iter().any(|code| failure.contains(code)),
                         "{}: {failure}",
                         definition.name
                     );

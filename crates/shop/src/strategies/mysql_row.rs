@@ -12,8 +12,8 @@
 //!   back (`conflict`).
 //! - When the machine of a buyer vanishes, or its process pauses: the server rolls back after 20 s
 //!   of silence (`wait_timeout`). A live transaction pings every 4 s.
-//! - Clock: `innodb_lock_wait_timeout`, by the database's clock: what is left of `wait`, in whole
-//!   seconds.
+//! - Clock: the time limit of the SELECT, by the database's clock: what is left of `wait`, and at
+//!   least 10 ms. If nothing is left, the SELECT has NOWAIT.
 //! - Cancellation: if the future is dropped, the connection is closed, and the database rolls back.
 //!   If the transaction was waiting for the row, the database notices only when that wait ends.
 //! - Commands sent: START TRANSACTION and SELECT … FOR UPDATE in one message; DO, UPDATE, INSERT

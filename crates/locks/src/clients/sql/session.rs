@@ -194,6 +194,29 @@ impl Session {
         self.decode(rows)
     }
 
+    /// Sends a `SELECT … FOR UPDATE` that waits for its rows until `until`, in an open transaction.
+    ///
+    /// # Errors
+    /// [`BackendError::Contended`]: the wait has ended, and the caller must roll back.
+    #[doc(hidden)]
+    pub async fn lock_rows_until<T: Row>(
+        &mut self,
+        until: Instant,
+        select: &str,
+        values: &[Value<'_>],
+    ) -> Result<Vec<T>, BackendError> {
+        let wait = self.wait_less(Op::Begin, until).await? + session_settings::GRACE;
+        match self.dialect() {
+            Dialect::Postgres => self.rows_within(wait, Op::LockRow, select, values).await,
+            Dialect::MySql => {
+                let left = until.saturating_duration_since(Instant::now());
+                let sql = session_settings::mysql_locking_read(select, left);
+                // The limit is in the text, so preparing it would only fill the statement cache.
+                self.rows_of_batch(wait, Op::LockRow, &sql, values).await
+            }
+        }
+    }
+
     fn decode<T: Row>(&self, rows: Rows) -> Result<Vec<T>, BackendError> {
         let rows: Result<Vec<T>, _> = match rows {
             Rows::Postgres(rows) => rows.iter().map(T::from_row).collect(),

@@ -208,6 +208,26 @@ pub(super) fn lock_timeout_sql(dialect: Dialect, wait: Duration) -> String {
     }
 }
 
+/// The shortest time limit of a MySQL statement. A shorter one could expire without any lock wait.
+const STATEMENT_LIMIT_MIN: Duration = Duration::from_millis(10);
+
+/// A MySQL `SELECT … FOR UPDATE` that waits for at most `wait`. `innodb_lock_wait_timeout` counts
+/// whole seconds, but a statement's time limit does not. The server ends the wait, so the
+/// connection stays usable, and no abandoned waiter is granted the row later.
+///
+/// Each server skips the other's comments. One that knows neither is left with whole seconds.
+pub(super) fn mysql_locking_read(select: &str, wait: Duration) -> String {
+    if wait.is_zero() {
+        return format!("{select} /*!80001 NOWAIT */ /*M!100300 NOWAIT */");
+    }
+    let limit = milliseconds(wait.max(STATEMENT_LIMIT_MIN));
+    format!(
+        "/*M!100102 SET STATEMENT max_statement_time = {limit}e-3 FOR */ \
+         SELECT /*+ MAX_EXECUTION_TIME({limit}) */{}",
+        select.trim_prefix("SELECT")
+    )
+}
+
 /// What the transactions of a client set. Which settings its server knows is learned when it is
 /// reached.
 #[derive(Debug)]

@@ -229,11 +229,11 @@ impl Transaction {
         select: &str,
         values: &[Value<'_>],
     ) -> Result<Vec<T>, BackendError> {
-        if let Some(until) = self.until {
-            self.wait = self.session.wait_less(Op::Begin, until).await? + GRACE;
-        }
         let sql = format!("{select} FOR UPDATE");
-        self.session.rows_within(self.wait, Op::LockRow, &sql, values).await
+        match self.until {
+            Some(until) => self.session.lock_rows_until(until, &sql, values).await,
+            None => self.session.rows_within(self.wait, Op::LockRow, &sql, values).await,
+        }
     }
 
     /// Sends several statements in one message, and returns the rows of all.
