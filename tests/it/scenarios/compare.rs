@@ -198,6 +198,15 @@ async fn run_without_contention_proves_nothing() {
 }
 
 #[tokio::test]
+async fn a_rate_under_fifo_is_a_measurement_that_passes() {
+    let load = ["--lock=safe", "--retry=fifo", "--rate=50", "--runs=1", "--duration=500ms"];
+    let (code, report) = read(&compare(&[&load[..], &["--json"]].concat()).await);
+    assert_eq!(code, 0, "{report:#}");
+    let check = &list(&report["parts"][0], "checks")[0];
+    assert!(check["seen"].as_str().unwrap().contains("Lock not tested"), "{check:#}");
+}
+
+#[tokio::test]
 async fn fifo_is_ranked_only_as_the_sole_policy() {
     // Waiters that sleep for a second lose to a queue.
     let load = ["--lock=safe", "--base=1s", "--cap=1s", "--runs=1", "--duration=100ms", "--json"];

@@ -100,12 +100,18 @@ pub fn judge(part: &mut Part, lock: StrategyId, load: &Load, samples: &[&Sample]
     }
     let is_clean = not_ok == 0 && lost == 0 && oversold == 0;
     let is_explained_by_expiry = samples.iter().all(|it| it.ok || it.ttl_violated > 0);
+    // A rate comes from one process, so its run is a measurement even if `fifo` spares the lock.
+    let takes_turns =
+        load.rate.is_some() && samples.iter().all(|it| load.race(it.cell).is_fifo_queued());
     // `None` if clients contend under any of the retry policies.
-    let no_contention =
-        samples.iter().map(|it| load.race(it.cell).no_contention_reason()).min().flatten();
+    let no_contention = samples.iter().map(|it| load.race(it.cell).no_contention_reason()).min();
+    let no_contention = no_contention.flatten().filter(|_| !takes_turns);
     let is_uncontended = samples.iter().all(|it| it.traffic.contended == Some(0));
-    let is_untested = load.rate.is_some() && is_uncontended;
-    if is_untested && is_clean {
+    let is_untested = takes_turns || load.rate.is_some() && is_uncontended;
+    if takes_turns && is_clean {
+        observed +=
+            ". Lock not tested: `fifo` makes purchases take turns. To test it, use another --retry";
+    } else if is_untested && is_clean {
         observed += ". No purchase found the lock held. To test the lock, raise --rate or --work";
     }
     match guarantee {
