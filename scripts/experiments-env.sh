@@ -27,7 +27,7 @@ locklab_password() {
 }
 
 locklab_url() {
-  sed -n "s/^  $1  *\([^ ]*\).*/\1/p" locklab.txt
+  sed -n "s/^  $1  *\([^ ]*\).*/\1/p" "$locklab_passwords"
 }
 
 psql() {
@@ -52,7 +52,9 @@ else
     locklab_require_url "$2" || return
     REDISCLI_AUTH=$(locklab_password "$2") command redis-cli -u "redis://${2#*@}" "${@:3}"
   }
-  if [[ -f locklab.txt ]]; then
+  # The log has no passwords, but names a private file that has them.
+  locklab_passwords=$(sed -n 's/^  passwords //p' locklab.txt 2>/dev/null)
+  if [[ -f $locklab_passwords ]]; then
     R=$(locklab_url redis) N=$(locklab_url redlock | tr , ' ') E=$(locklab_url etcd)
     Z=$(locklab_url zookeeper) P=$(locklab_url postgres) M=$(locklab_url mysql)
   fi

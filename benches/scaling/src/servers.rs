@@ -1,7 +1,7 @@
 //! Starts the servers under test, each pinned to its cores.
 
 use std::{
-    env,
+    env, fs,
     io::{BufRead, BufReader},
     net::{Ipv4Addr, SocketAddr},
     path::Path,
@@ -131,6 +131,14 @@ impl Locklab {
                 }
                 // This line is the last one.
                 ["try", ..] => return Ok(locklab),
+                ["passwords", ..] => {
+                    let urls = fs::read_to_string(line.trim_prefix("  passwords "))?;
+                    let url = |line: &str| {
+                        let mut words = line.split_whitespace().map(str::to_owned);
+                        words.next().zip(words.next())
+                    };
+                    locklab.uses = urls.lines().filter_map(url).collect();
+                }
                 [name, url, ..] if line.starts_with(' ') => {
                     locklab.uses.push((name.to_owned(), url.to_owned()))
                 }

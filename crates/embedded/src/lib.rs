@@ -24,10 +24,11 @@ pub mod zookeeper;
 mod zookeeper_installation;
 
 use std::{
-    fs::Permissions,
-    io,
+    fs::{File, Permissions},
+    io::{self, Write},
     net::{Ipv4Addr, Shutdown, SocketAddr, TcpListener, TcpStream},
-    os::unix::fs::PermissionsExt,
+    os::unix::fs::{OpenOptionsExt, PermissionsExt},
+    path::PathBuf,
 };
 
 use nix::{
@@ -172,6 +173,17 @@ impl Embedded {
     #[must_use]
     pub fn password(&self) -> &str {
         self.url.split([':', '@']).nth(2).unwrap_or_default()
+    }
+
+    /// Writes a file with mode 0600 that is deleted with this server, however Locklab ends.
+    ///
+    /// # Errors
+    /// The file exists, or could not be written.
+    pub fn write_private_file(&self, name: &str, text: &str) -> io::Result<PathBuf> {
+        let path = self.folder.path().join(name);
+        let mut file = File::options().write(true).create_new(true).mode(0o600).open(&path)?;
+        file.write_all(text.as_bytes())?;
+        Ok(path)
     }
 
     /// The address on which the server listens.

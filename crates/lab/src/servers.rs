@@ -2,7 +2,7 @@
 //! missing, the strategies that need it are unavailable, and report why. Only the Redis that holds
 //! the stock is required.
 
-use std::sync::Arc;
+use std::{io, path::PathBuf, sync::Arc};
 
 use futures_util::future::try_join_all;
 
@@ -124,6 +124,14 @@ impl Lab {
     pub fn embedded_version(&self, backend: Backend) -> Option<&str> {
         let (_, server) = self.embedded.iter().find(|(of, _)| *of == backend)?;
         Some(server.version().unwrap_or(server.program()))
+    }
+
+    /// Saves a text with the passwords of the embedded servers, in a private file that is deleted
+    /// with them. `None` if there are no such servers.
+    #[must_use]
+    pub fn save_passwords(&self, text: &str) -> Option<io::Result<PathBuf>> {
+        let (_, server) = self.embedded.first()?;
+        Some(server.write_private_file("urls.txt", text))
     }
 }
 

@@ -1,6 +1,7 @@
 //! `locklab serve`: opens a lab and serves it over HTTP until a shutdown signal. With `--servers`,
 //! several processes share one port.
 
+mod banner;
 mod child_handle;
 mod child_process;
 mod error;
@@ -9,7 +10,7 @@ mod process_supervisor;
 mod shared_port;
 
 pub use self::error::ServerError;
-use self::lifecycle::{Server, announce};
+use self::{banner::announce, lifecycle::Server};
 use crate::telemetry::Telemetry;
 use locklab_cli::{Config, MemberArgs};
 

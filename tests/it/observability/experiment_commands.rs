@@ -64,9 +64,14 @@ async fn documented_clients_can_log_in() {
     let is_logged_in =
         printed.starts_with("PONG\n1\n2\nredis-cli ") && printed.lines().count() == 6;
     assert!(is_logged_in, "{printed}{}", text(&stderr));
-    let logins = banner.split("://").filter_map(|url| url.split_once('@')?.0.split_once(':'));
+    let file = banner.lines().find_map(|it| it.strip_prefix("  passwords ")).unwrap();
+    let mode = std::os::unix::fs::MetadataExt::mode(&fs::metadata(file).unwrap());
+    assert_eq!(mode & 0o777, 0o600);
+    let urls = fs::read_to_string(file).unwrap();
+    let logins = urls.split("://").filter_map(|url| url.split_once('@')?.0.split_once(':'));
     let passwords: Vec<&str> = logins.map(|(_, password)| password).collect();
-    assert_eq!(passwords.len(), 3, "{banner}");
+    assert_eq!(passwords.len(), 3, "{urls}");
+    assert!(!passwords.iter().any(|password| banner.contains(password)), "{banner}");
     assert!(!passwords.iter().any(|password| printed.contains(password)), "{printed}");
 }
 

@@ -1,7 +1,9 @@
 //! Locklab servers for tests: the real binary in its own process, on a free port.
 
 use std::{
+    fs,
     io::{BufRead, BufReader, Read},
+    iter,
     process::{Child, ChildStderr, Command, ExitStatus, Stdio},
     time::Duration,
 };
@@ -88,13 +90,16 @@ impl Server {
             line.trim().to_owned()
         };
         let first = line();
-        let second = line();
         let Some((_, url)) = first.split_once(" on ") else {
             let mut log = String::new();
             child.stderr.take().unwrap().read_to_string(&mut log).unwrap();
             panic!("locklab did not start: {log}");
         };
-        let redis = second.split_whitespace().nth(1).unwrap().to_owned();
+        let is_last = |it: &String| it.is_empty() || it.starts_with("try ");
+        let rest = Vec::from_iter(iter::repeat_with(line).take_while(|it| !is_last(it)));
+        let passwords = rest.iter().find_map(|it| it.strip_prefix("passwords "));
+        let backends = passwords.map_or(rest[0].clone(), |it| fs::read_to_string(it).unwrap());
+        let redis = backends.split_whitespace().nth(1).unwrap().to_owned();
         // Longer than any lock wait.
         let client = Client::builder().timeout(Duration::from_secs(90)).redirect(Policy::none());
         let client = client.build().unwrap();

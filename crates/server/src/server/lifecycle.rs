@@ -1,18 +1,12 @@
-//! The lifecycle of a server process: startup, banner, serving and graceful shutdown.
+//! The lifecycle of a server process: startup, serving and graceful shutdown.
 
-use std::{
-    future,
-    io::{self, Write},
-    net::SocketAddr,
-    sync::Arc,
-};
+use std::{future, sync::Arc};
 
 use tokio::time::Instant;
 
 use super::error::ServerError;
-use crate::{http::multi_process::Member, lab::HttpLab, scenario, signals::Signals};
+use crate::{lab::HttpLab, scenario, signals::Signals};
 use locklab_cli::Config;
-use locklab_lab::http_client;
 
 /// An open lab that serves until the first signal.
 pub(super) struct Server {
@@ -74,7 +68,7 @@ impl Server {
 /// Lets tests hold a purchase with a pause fault, and resume it when they choose. Release builds
 /// have no such signal.
 #[cfg(debug_assertions)]
-fn end_pauses_on_sigusr1(lab: &HttpLab) -> io::Result<()> {
+fn end_pauses_on_sigusr1(lab: &HttpLab) -> std::io::Result<()> {
     use tokio::signal::unix::{SignalKind, signal};
 
     let mut sigusr1 = signal(SignalKind::user_defined1())?;
@@ -85,33 +79,4 @@ fn end_pauses_on_sigusr1(lab: &HttpLab) -> io::Result<()> {
         }
     });
     Ok(())
-}
-
-/// Prints the address of the server, and those of all servers behind it, if there are several.
-pub(super) fn announce(config: &Config, lab: &HttpLab, address: SocketAddr) {
-    let url = format!("http://{}", http_client::connect_address(address));
-    let mut banner = format!("Locklab {} on {url}\n", env!("CARGO_PKG_VERSION"));
-    for (backend, location) in &lab.servers {
-        let name = <&str>::from(backend);
-        let embedded = lab.embedded_version(*backend);
-        let note = embedded.map(|version| format!(" (embedded {version}; stops with Locklab)"));
-        banner += &format!("  {name:<9} {location}{}\n", note.unwrap_or_default());
-        if config.restarts_fencing_tokens(*backend) {
-            let advice = format!("reset products previously sold with lock={name}");
-            banner += &format!("            fencing tokens have restarted, so {advice}\n");
-        }
-    }
-    if !config.latency.is_empty() {
-        banner += &format!("Adds latency to each round trip: {}\n", config.latency.describe());
-    }
-    for Member { number, address, pid, .. } in lab.fleet().members() {
-        let address = http_client::connect_address(address);
-        let pid = pid.map(|pid| format!(", process {pid}")).unwrap_or_default();
-        banner += &format!("  server {number:<2} http://{address}{pid}\n");
-    }
-    if let Some(address) = lab.fleet().supervisor().map(http_client::connect_address) {
-        banner += &format!("  all       http://{address}/live shows all processes\n");
-    }
-    // Errors are ignored: they only mean that the output is closed.
-    writeln!(io::stdout(), "{banner}  try       curl '{url}/purchase?lock=safe'").ok();
 }

@@ -12,9 +12,10 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 
 use super::{
+    banner::announce,
     child_handle::Process,
     error::ServerError,
-    lifecycle::{Server, announce},
+    lifecycle::Server,
     shared_port::{self, Port},
 };
 use crate::{
