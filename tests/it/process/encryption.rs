@@ -30,6 +30,9 @@ async fn a_protection_that_cannot_be_given_stops_the_start() {
         ("POSTGRES_URL", "postgres://u:pw@HOST/d", "PGSSLCRL=crl.pem", "PGSSLCRL"),
         ("POSTGRES_URL", "postgres://u:pw@HOST/d", "PGSSLMODE=requier", "PGSSLMODE"),
         ("POSTGRES_URL", "postgres://u:pw@HOST/d", "PGSERVICE=shop", "PGSERVICE"),
+        ("POSTGRES_URL", "postgres://u:pw@HOST/d?sslmode=prefer", "PGSERVICE=shop", "PGSERVICE"),
+        ("POSTGRES_URL", "postgres://u:pw@HOST/d", "PGTARGETSESSIONATTRS=standby", "primary"),
+        ("REDIS_URL", "redis://:pw@HOST?ssl_cert_reqs=required", "", "ssl_cert_reqs"),
         ("MYSQL_URL", "mysql://u:pw@HOST/d?useSSL=true", "", "TLS"),
     ] {
         let mut serve = command(&["--listen", "127.0.0.1:0"]);

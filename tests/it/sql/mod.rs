@@ -7,6 +7,7 @@ mod histories;
 #[cfg(feature = "slow-tests")]
 mod hot_row_guide;
 mod idempotency;
+mod libpq_settings;
 mod optimistic;
 mod outage;
 mod pool;

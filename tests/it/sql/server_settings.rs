@@ -334,7 +334,6 @@ async fn a_url_outranks_the_environment() {
     let mut oversell = command(&[&scenario[..], &["--postgres-url", &url]].concat());
     for (variable, value) in [
         ("PGHOST", "/nowhere"),
-        ("PGHOSTADDR", "/nowhere"),
         ("PGPORT", "1"),
         ("PGUSER", "nobody"),
         ("PGPASSWORD", "hunter2"),

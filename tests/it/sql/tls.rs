@@ -8,6 +8,7 @@ use std::fs;
 use futures_util::future::join_all;
 
 use crate::support::{
+    binary::command,
     certificates::{Authority, Certificate, assert_certificate_errors_are_reported},
     cpu_budget::{Share, reserve},
     locklab_server::Server,
@@ -82,9 +83,54 @@ async fn postgres_with_tls() {
     .await;
 
     // Who asks for the CA alone does not mind whose certificate it has signed.
-    show(&authority.sign("elsewhere.example")).await;
+    show(&authority.sign("localhost")).await;
     let verify_ca = with_certificate.replace("verify-full", "verify-ca");
     assert_sells(&["--postgres-url", &verify_ca], "postgres-row").await;
+    let by_name = with_certificate.replace("127.0.0.1", "localhost");
+    assert_sells(&["--postgres-url", &format!("{by_name}&hostaddr=127.0.0.1")], "postgres-row")
+        .await;
+
+    // Without a CA in the URL, that of libpq's default file verifies the server.
+    let home = tempfile::tempdir().unwrap();
+    let root = home.path().join(".postgresql/root.crt");
+    fs::create_dir(root.parent().unwrap()).unwrap();
+    fs::copy(other_authority.ca(), &root).unwrap();
+    let require = format!("{url}?sslmode=require&sslcert={}&sslkey={}", client.cert, client.key);
+    let mut serve = command(&["--postgres-url", &require]);
+    serve.env("HOME", home.path());
+    let server = Server::run(serve).discard_log();
+    server.wait_for_reason("postgres-row", "signed by an unknown CA").await;
+    // A renewed file needs no restart.
+    fs::copy(authority.ca(), &root).unwrap();
+    server.wait_until_available("postgres-row").await;
+
+    assert_the_system_cannot_vouch("--postgres-url", &verify_ca, "postgres-row", &authority, show)
+        .await;
+}
+
+/// `url` asks to verify only that `authority` has signed the server's certificate.
+async fn assert_the_system_cannot_vouch(
+    flag: &str,
+    url: &str,
+    strategy: &str,
+    authority: &Authority,
+    present: impl AsyncFn(&Certificate),
+) {
+    let public = Authority::new();
+    let serve = |flags: &[&str]| {
+        let mut serve = command(&[&[flag, url], flags].concat());
+        serve.env("SSL_CERT_FILE", public.ca());
+        Server::run(serve).discard_log()
+    };
+    present(&public.sign("127.0.0.1")).await;
+    serve(&[]).wait_for_reason(strategy, "signed by an unknown CA").await;
+    // Another backend needs the system's CAs, so the host name is checked instead.
+    present(&public.sign("localhost")).await;
+    let server =
+        serve(&["--redlock-urls=rediss://127.0.0.1:1,rediss://127.0.0.1:2,rediss://127.0.0.1:3"]);
+    server.wait_for_reason(strategy, "does not match the host").await;
+    present(&authority.sign("127.0.0.1")).await;
+    server.wait_until_available(strategy).await;
 }
 
 #[tokio::test]
@@ -136,7 +182,11 @@ async fn mysql_with_tls() {
     }))
     .await;
 
-    show(&authority.sign("elsewhere.example")).await;
+    show(&authority.sign("localhost")).await;
     let verify_ca = with_certificate.replace("VERIFY_IDENTITY", "VERIFY_CA");
     assert_sells(&["--mysql-url", &verify_ca], "mysql-row").await;
+    let by_name = format!("{with_certificate}&tls-sni-servername=localhost");
+    assert_sells(&["--mysql-url", &by_name], "mysql-row").await;
+
+    assert_the_system_cannot_vouch("--mysql-url", &verify_ca, "mysql-row", &authority, show).await;
 }

@@ -11,12 +11,14 @@ mod heartbeat;
 mod libpq_variables;
 mod literals;
 mod mysql_timeouts;
+mod password_file;
 mod pool;
 mod pooler_check;
 mod prepared;
 mod private_tables;
 mod probe;
 mod schema;
+mod server_trust;
 mod session;
 mod session_settings;
 mod single_writer;
@@ -46,8 +48,9 @@ use self::{
 };
 #[doc(hidden)]
 pub use self::{
-    connection_url::{NoTcpUrl, tcp_url},
+    connection_url::{NoTcpUrl, tcp_url, trust},
     libpq_variables::with_libpq_variables,
+    server_trust::Trust,
 };
 use crate::{
     clients::{

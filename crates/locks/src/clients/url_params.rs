@@ -9,9 +9,55 @@ use url::Url;
 #[error("{0}")]
 pub struct UnsupportedProtection(pub(super) &'static str);
 
-/// Parts of the names by which other clients ask for a protection, and the error for each. The
-/// first match counts. Case, `_` and `-` differ between clients, and are ignored in names.
-const PROTECTIONS: [(&[&str], &str); 9] = [
+/// What the rest of a URL guarantees of its connections.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Security {
+    None,
+    Encrypted,
+    /// The server's certificate is checked, with its host name.
+    Verified,
+}
+
+const ON: &[&str] = &["true", "yes", "on", "1", ""];
+const ANY: &[&str] = &[];
+
+/// Settings of other clients that need no support: their names, their values, and the security with
+/// which a connection meets them.
+const MET: [(&[&str], &[&str], Security); 7] = [
+    (&["ssl", "tls", "usessl", "requiressl"], ON, Security::Encrypted),
+    (
+        &["sslcheckhostname", "sslverifycert", "sslverifyidentity", "verifyservercertificate"],
+        ON,
+        Security::Verified,
+    ),
+    (
+        &["sslcertreqs"],
+        &["required", "cert_required", "optional", "cert_optional"],
+        Security::Verified,
+    ),
+    (&["sslcertreqs"], &["none", "cert_none"], Security::None),
+    // rustls speaks nothing older than TLS 1.2.
+    (&["sslminprotocolversion"], &["tlsv1", "tlsv1.1", "tlsv1.2"], Security::None),
+    // A server that takes no writes is never used.
+    (&["targetsessionattrs"], &["any", "read-write", "primary", "prefer-standby"], Security::None),
+    // These ask for no protection.
+    (
+        &[
+            "sslmaxprotocolversion",
+            "sslnegotiation",
+            "sslsni",
+            "sslcompression",
+            "krbsrvname",
+            "gsslib",
+        ],
+        ANY,
+        Security::None,
+    ),
+];
+
+/// Parts of the names by which other clients ask for a protection or for another server, and the
+/// error for each. The first match counts.
+const PROTECTIONS: [(&[&str], &str); 14] = [
     (
         &["requireauth"],
         "require_auth (PGREQUIREAUTH) is not supported. Remove it, and use sslmode=verify-full to \
@@ -35,9 +81,25 @@ const PROTECTIONS: [(&[&str], &str); 9] = [
     ),
     (
         &["service"],
-        "a connection service (service, PGSERVICE) is not supported, and may require TLS. Remove \
-         it, or put the service's sslmode in the URL",
+        "a connection service (service, PGSERVICE) is not supported. Remove it, and put the \
+         service's settings in the URL",
     ),
+    (
+        &["targetsessionattrs"],
+        "target_session_attrs (PGTARGETSESSIONATTRS) must allow a primary, because Locklab writes",
+    ),
+    (&["unixsocket", "socketpath"], "write unix_socket or socketPath as socket="),
+    (
+        &["sslcertreqs", "sslcheckhostname", "sslverify", "verifyservercertificate"],
+        "ssl_cert_reqs, ssl_check_hostname and similar parameters need a URL that verifies the \
+         server. Use rediss://, sslmode=verify-full or ssl-mode=VERIFY_IDENTITY",
+    ),
+    (
+        &["sslcacerts", "sslcertfile", "sslkeyfile"],
+        "ssl_ca_certs, ssl_certfile and ssl_keyfile are not supported. Set REDIS_TLS_CA, \
+         REDIS_TLS_CERT and REDIS_TLS_KEY instead",
+    ),
+    (&["sslpassword"], "an encrypted key (sslpassword) is not supported. Decrypt the key"),
     (
         &["publickeypath", "publickeyfile"],
         "a file with the server's RSA key is not supported. Remove that parameter, and use \
@@ -46,7 +108,8 @@ const PROTECTIONS: [(&[&str], &str); 9] = [
     (&["channelbinding"], "write channel binding as channel_binding=require"),
     (
         &["ssl", "tls", "encrypt", "secure", "cert"],
-        "the URL has an unknown TLS parameter. Replace it with one that docs/servers.md lists",
+        "the URL has an unknown TLS parameter, such as ssl, tls or useSSL. Use rediss://, sslmode or \
+         ssl-mode, as docs/servers.md describes",
     ),
     (
         &["auth", "pass", "pwd", "username", "krb", "gss"],
@@ -58,9 +121,23 @@ const PROTECTIONS: [(&[&str], &str); 9] = [
 const OPTIONAL: [&str; 9] =
     ["disable", "disabled", "allow", "prefer", "preferred", "false", "no", "off", "0"];
 
+/// Case, `_` and `-` differ between clients.
+fn normalized(name: &str) -> String {
+    name.to_lowercase().replace(['_', '-'], "")
+}
+
+fn is_met(name: &str, value: &str, security: Security) -> bool {
+    let name = normalized(name);
+    let value = value.to_lowercase();
+    MET.iter().any(|(names, values, needed)| {
+        let is_value = *values == ANY || values.contains(&&*value);
+        names.contains(&&*name) && is_value && security >= *needed
+    })
+}
+
 /// The error for an unknown parameter, if it asks for a protection.
 fn protection(name: &str, value: &str) -> Option<&'static str> {
-    let name = name.to_lowercase().replace(['_', '-'], "");
+    let name = normalized(name);
     // Not a part of a name, because of `tcp_user_timeout`.
     let name = if name == "user" { "username" } else { &name };
     let is_optional = match value {
@@ -76,22 +153,24 @@ fn protection(name: &str, value: &str) -> Option<&'static str> {
 /// clients.
 ///
 /// # Errors
-/// Such a parameter asks for encryption or authentication.
+/// Such a parameter asks for another server, for authentication, or for more than `security`.
 pub(super) fn retain_known_params(
     mut url: Url,
     known: &[&str],
+    security: Security,
 ) -> Result<Url, UnsupportedProtection> {
     let all = url.query_pairs().into_owned();
     // A parameter with several values names one of them in brackets: `options[search_path]`.
     let bare = |name: &str| name.split('[').next().is_some_and(|name| known.contains(&name));
     let (kept, others): (Vec<_>, Vec<_>) = all.partition(|(name, _)| bare(name));
-    if let Some(error) = others.iter().find_map(|(name, value)| protection(name, value)) {
+    let unmet = || others.iter().filter(|(name, value)| !is_met(name, value, security));
+    if let Some(error) = unmet().find_map(|(name, value)| protection(name, value)) {
         return Err(UnsupportedProtection(error));
     }
+    if let ignored @ 1.. = unmet().count() {
+        tracing::warn!(scheme = url.scheme(), ignored, ?known, "ignoring unknown URL parameters");
+    }
     if !others.is_empty() {
-        let scheme = url.scheme();
-        let ignored = others.len();
-        tracing::warn!(scheme, ignored, ?known, "ignoring unknown URL parameters");
         url.set_query(None);
         if !kept.is_empty() {
             url.query_pairs_mut().extend_pairs(kept);
@@ -103,6 +182,25 @@ pub(super) fn retain_known_params(
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_parameter_is_accepted_from_the_security_that_meets_it() {
+        for (query, least) in [
+            ("ssl=true", Some(Security::Encrypted)),
+            ("useSSL=TRUE", Some(Security::Encrypted)),
+            ("ssl_cert_reqs=required", Some(Security::Verified)),
+            ("ssl_cert_reqs=CERT_REQUIRED&ssl_check_hostname=True", Some(Security::Verified)),
+            ("ssl_cert_reqs=none", Some(Security::None)),
+            ("ssl_min_protocol_version=TLSv1.2", Some(Security::None)),
+            ("ssl_min_protocol_version=TLSv1.3", None),
+            ("ssl_ca_certs=ca.pem", None),
+        ] {
+            let url = Url::parse(&format!("x://h?{query}")).unwrap();
+            let accepts = |it: &Security| retain_known_params(url.clone(), &[], *it).is_ok();
+            let levels = [Security::None, Security::Encrypted, Security::Verified];
+            assert_eq!(levels.into_iter().find(accepts), least, "{query}");
+        }
+    }
 
     #[test]
     fn only_a_required_protection_is_an_error() {

@@ -15,7 +15,7 @@ use super::{
 };
 use crate::clients::{
     tls::{InvalidFiles, TlsFiles},
-    url_params::{UnsupportedProtection, retain_known_params},
+    url_params::{Security, UnsupportedProtection, retain_known_params},
 };
 
 const SENTINEL: &str = "redis+sentinel://";
@@ -145,7 +145,12 @@ impl Address {
             "unix" | "redis+unix" | "valkey+unix" => &["db", "user", "pass", "protocol"],
             _ => return Err(Malformed("unsupported scheme")),
         };
-        let url = retain_known_params(url, known)?;
+        let security = match (is_secure(&url), url.fragment()) {
+            (false, _) => Security::None,
+            (true, Some(_)) => Security::Encrypted,
+            (true, None) => Security::Verified,
+        };
+        let url = retain_known_params(url, known, security)?;
         let protocol = url.query_pairs().find(|(name, _)| name == "protocol");
         if protocol.is_some_and(|(_, it)| !["2", "resp2", "3", "resp3"].contains(&&*it)) {
             return Err(Malformed("the protocol must be resp2 or resp3"));

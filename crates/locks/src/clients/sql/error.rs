@@ -12,8 +12,9 @@ use crate::{
 
 /// The statement has waited for a lock for too long. Postgres: 55P03 (`lock_not_available`), and
 /// 57014 (`query_canceled`) if it waited for several locks one after the other. MySQL: 1205
-/// (`ER_LOCK_WAIT_TIMEOUT`), 3572 (`ER_LOCK_NOWAIT`).
-const CONTENDED: &[&str] = &["55P03", "57014", "1205", "3572"];
+/// (`ER_LOCK_WAIT_TIMEOUT`), 3572 (`ER_LOCK_NOWAIT`), and the time limit of a locking read: 3024
+/// (`ER_QUERY_TIMEOUT`), or MariaDB's 1969 (`ER_STATEMENT_TIMEOUT`).
+const CONTENDED: &[&str] = &["55P03", "57014", "1205", "3572", "3024", "1969"];
 
 /// The database has rolled this transaction back, so that others can go on. Postgres: 40P01
 /// (`deadlock_detected`), 40001 (`serialization_failure`). MySQL: 1213 (`ER_LOCK_DEADLOCK`), 3058
@@ -180,9 +181,18 @@ pub(super) fn login_failure(error: &sqlx::Error, target: &Target) -> ServerStatu
     }
     let is_tls = tls::explain(error).is_some() || matches!(error, sqlx::Error::Tls(_));
     match server_status(error, Phase::Login) {
-        ServerStatus::Refusing(why) if is_tls && target.verifies_postgres_host() => {
-            let note = "channel_binding=require and sslrootcert=system each imply \
-                sslmode=verify-full. To use a weaker sslmode, remove both parameters";
+        ServerStatus::Refusing(why) if is_tls && target.verifies_host() => {
+            let note = match target {
+                Target::Postgres(_) => {
+                    "channel_binding=require and sslrootcert=system each imply \
+                     sslmode=verify-full, and so does verify-ca while the system's CAs are in use \
+                     (see docs/servers.md)"
+                }
+                Target::MySql(_) => {
+                    "VERIFY_CA implies VERIFY_IDENTITY while the system's CAs are in use (see \
+                     docs/servers.md)"
+                }
+            };
             ServerStatus::Refusing(format!("{why}; {note}").into())
         }
         other => other,

@@ -36,7 +36,7 @@ pub(super) enum Connection {
 
 impl Connection {
     pub(super) async fn open(target: &Target, timeout: Duration) -> Result<Self, sqlx::Error> {
-        Ok(match target {
+        Ok(match target.reloaded() {
             Target::Postgres(target) => Self::Postgres(target.connect().await?),
             Target::MySql(target) => {
                 let mut connection = target.connect().await?;

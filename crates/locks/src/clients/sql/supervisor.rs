@@ -105,7 +105,8 @@ impl Supervisor {
             Requirements::Locks => {
                 if is_new {
                     // It waits for a notification, and then for a lock to be freed.
-                    let check = pooler_check::check(&mut connection, &self.target, self.timeout);
+                    let target = self.target.reloaded();
+                    let check = pooler_check::check(&mut connection, &target, self.timeout);
                     within(limit + self.timeout, check).await?;
                 }
                 within(limit, single_writer::check(&mut connection, true)).await?;
@@ -119,7 +120,7 @@ impl Supervisor {
     /// assumes so until a retry succeeds, which is slower but safe.
     async fn detect_pooler(&mut self, connection: &mut Connection) {
         let (Connection::Postgres(connection), Target::Postgres(target)) =
-            (connection, &self.target)
+            (connection, &self.target.reloaded())
         else {
             return;
         };
