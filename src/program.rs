@@ -79,6 +79,10 @@ pub fn run() -> ExitCode {
     };
 
     let command = command.unwrap_or(Command::Lab(LabCommand::Serve));
+    let reexec = match &command {
+        Command::Lab(_) => reexec.and_then(|()| locklab_cli::reexec_without_system_cas(&config)),
+        Command::Check(_) | Command::CheckApp(_) => reexec,
+    };
     let isolated = match &command {
         Command::Lab(_) => Ok(()),
         Command::Check(args) => check::isolate(args),

@@ -22,7 +22,7 @@ fn only_the_flags_of_the_predecessor_take_a_bare_number() {
                 && (name == "serve" || !flag.is_global_set())
         });
         for flag in durations.filter_map(|it| it.get_long()) {
-            for value in ["999", "1000"] {
+            for value in ["20", "600", "601"] {
                 match error(name, flag, value) {
                     Some(error) => assert!(error.contains("needs a unit"), "{name}: {error}"),
                     None => accepted.push(format!("{name} --{flag}={value}")),
@@ -32,15 +32,20 @@ fn only_the_flags_of_the_predecessor_take_a_bare_number() {
     }
     accepted.sort();
     let expected = [
-        "crash --ttl=1000",
-        "crash --work=1000",
-        "deadlock --ttl=1000",
-        "oversell --delay=1000",
-        "oversell --delay=999",
-        "oversell --ttl=1000",
-        "oversell --work=1000",
-        "retry --ttl=1000",
-        "retry --work=1000",
+        "crash --ttl=600",
+        "crash --ttl=601",
+        "crash --work=600",
+        "crash --work=601",
+        "deadlock --ttl=601",
+        "oversell --delay=20",
+        "oversell --delay=600",
+        "oversell --delay=601",
+        "oversell --ttl=601",
+        "oversell --work=600",
+        "oversell --work=601",
+        "retry --ttl=601",
+        "retry --work=600",
+        "retry --work=601",
     ];
     assert_eq!(accepted, expected);
 }

@@ -1,4 +1,4 @@
-//! A flag that the user typed is used, or the command stops and names it.
+//! A typed flag is used, or cannot change the result, or the command stops and names it.
 
 use std::collections::BTreeSet;
 
@@ -6,65 +6,45 @@ use clap::Arg;
 
 use locklab_test_support::binary::{command, text, usage_error};
 
-/// The flags of a report.
-const REPORT: &str = "json html quiet";
-/// What a command uses if it opens a lab on the user's Redis.
-const LAB: &str = "log log-format latency redis-url redis-prefix redis-mode redis-pool-size \
-    redis-replicas-acked redis-ack-timeout redis-tls-ca redis-tls-cert redis-tls-key \
-    command-timeout";
-const REDLOCK: &str = "redlock-urls redlock-timeout redlock-restart-delay";
-const QUORUM: &str = "lock-prefix etcd-endpoints etcd-user-file etcd-timeout etcd-tls-ca \
-    etcd-tls-cert etcd-tls-key zookeeper-hosts zookeeper-timeout zookeeper-session-timeout \
-    zookeeper-tls-ca zookeeper-tls-cert zookeeper-tls-key";
-const SQL: &str =
-    "lock-prefix postgres-url postgres-pool-size mysql-url mysql-pool-size sql-timeout";
-/// What a command uses if it starts its own servers, to break them.
-const FAULTS: &str = "log log-format redis-prefix redis-mode redis-pool-size redis-ack-timeout \
-    command-timeout lock-prefix etcd-timeout zookeeper-timeout postgres-pool-size sql-timeout \
-    waiter-limit";
+/// What every scenario accepts, whether or not it uses that backend.
+const LAB: &str = "log log-format queue-max lock-prefix waiter-limit redis-prefix redis-mode \
+    redis-pool-size redis-ack-timeout redis-tls-ca redis-tls-cert redis-tls-key command-timeout \
+    etcd-user-file etcd-timeout etcd-tls-ca etcd-tls-cert etcd-tls-key zookeeper-timeout \
+    zookeeper-tls-ca zookeeper-tls-cert zookeeper-tls-key mysql-pool-size sql-timeout";
+/// What a command accepts if it can use the user's servers.
+const EXTERNAL: &str = "redis-url redlock-urls etcd-endpoints zookeeper-hosts postgres-url \
+    mysql-url redlock-timeout redlock-restart-delay zookeeper-session-timeout redis-replicas-acked";
+/// What most scenarios accept besides.
+const USUAL: &str = "latency postgres-pool-size history";
 const SERVERS: &str = "workers max-in-flight keep log-slow otlp-endpoint otlp-sample";
 
-/// The flags that each command uses with its default strategies. It must reject all others.
-/// If only some runs use a new flag, also give it a rule in `crates/cli/src/flag_checks/`.
+/// The inherited flags that each command accepts. It must reject all others.
 #[rustfmt::skip]
 const USED: [(&str, &[&str]); 22] = [
-    ("serve", &[LAB, REDLOCK, QUORUM, SQL, SERVERS, "listen servers stock history queue-max embed \
-        drain-delay drain-timeout allowed-hosts admin-token waiter-limit"]),
+    ("serve", &[LAB, EXTERNAL, USUAL, SERVERS, "listen servers stock embed drain-delay \
+        drain-timeout allowed-hosts admin-token"]),
     ("healthcheck", &["listen"]),
     ("completions", &[]),
-    ("man", &["dir"]),
-    ("advise", &[REPORT, LAB, REDLOCK, QUORUM, SQL, "history queue-max backend between \
-        concurrency conflict database details holders processes protect runs-twice seed \
-        survive-failover ttl work worst writes-to waiter-limit"]),
-    ("oversell", &[REPORT, LAB, "history all concurrency delay expect lock mistake output \
-        processes retry runs seed skip-row-lock stock ttl work"]),
-    ("pause", &[REPORT, LAB, "history lock runs seed ttl"]),
-    ("crash", &[REPORT, LAB, "history lock runs seed ttl ttl-edge work"]),
-    ("deadlock", &[REPORT, LAB, "history lock mitigate processes runs seed ttl"]),
-    ("pitfalls", &[REPORT, LAB, "history lock part runs seed ttl"]),
-    ("charge", &[REPORT, LAB, SQL, "history concurrency seed stock"]),
-    ("retry", &[REPORT, LAB, "history base cap concurrency lock max-retries processes retry \
-        runs seed stock ttl wait work"]),
-    ("compare", &[REPORT, LAB, REDLOCK, QUORUM, SQL, "history queue-max base cap column \
-        count-column concurrency decimal-mark duration holds lock max-retries p99 processes products rate \
-        retry runs seed ttl unit wait waiter-limit work"]),
-    ("choose-ttl", &[REPORT, LAB, "column count-column concurrency decimal-mark holds lock purchases risk \
-        samples seed unit work-p50 work-p99"]),
-    ("leader", &[REPORT, LAB, QUORUM, "history candidates lock rounds ttl work"]),
-    ("run-all", &[REPORT, LAB, "history output processes runs seed"]),
-    ("anomaly", &[REPORT, "log log-format history lock-prefix postgres-url mysql-url \
-        mysql-pool-size sql-timeout waiter-limit"]),
-    ("failover", &[REPORT, FAULTS, "history part runs"]),
-    ("partition", &[REPORT, FAULTS, SERVERS, "redis-replicas-acked zookeeper-session-timeout \
-        mysql-pool-size concurrency how part purchases restart-delay runs ttl via"]),
-    ("nemesis", &[REPORT, FAULTS, SERVERS, "history queue-max redis-replicas-acked \
-        mysql-pool-size concurrency duration fault lock rate seed"]),
-    ("check", &[REPORT, "log log-format workers allow-port budget example holders isolate jobs \
-        junit no-isolate once only patience rate require ttl"]),
-    ("check-app", &[REPORT, "log log-format workers accept allow allow-port budget db db-server \
-        details every-pair example files idempotent ignore init invariant isolate jobs junit \
-        lockstep no-hooks no-isolate only overlay patience prepare record record-port redis-port replay \
-        require save-runs serve setup shard strict stub-reply time worker"]),
+    ("man", &[]),
+    ("advise", &[LAB, EXTERNAL, USUAL]),
+    ("oversell", &[LAB, EXTERNAL, USUAL]),
+    ("pause", &[LAB, EXTERNAL, USUAL]),
+    ("crash", &[LAB, EXTERNAL, USUAL]),
+    ("deadlock", &[LAB, EXTERNAL, USUAL]),
+    ("pitfalls", &[LAB, EXTERNAL, USUAL]),
+    ("charge", &[LAB, EXTERNAL, USUAL]),
+    ("retry", &[LAB, EXTERNAL, USUAL]),
+    ("compare", &[LAB, EXTERNAL, USUAL]),
+    ("choose-ttl", &[LAB, EXTERNAL, "latency postgres-pool-size"]),
+    ("leader", &[LAB, EXTERNAL, USUAL]),
+    ("run-all", &[LAB, EXTERNAL, USUAL]),
+    ("anomaly", &[LAB, EXTERNAL, "history"]),
+    ("failover", &[LAB, "postgres-pool-size history"]),
+    ("partition", &[LAB, SERVERS, "postgres-pool-size redis-replicas-acked \
+        zookeeper-session-timeout"]),
+    ("nemesis", &[LAB, SERVERS, "postgres-pool-size history redis-replicas-acked"]),
+    ("check", &["log log-format workers"]),
+    ("check-app", &["log log-format workers"]),
 ];
 
 /// An invalid log filter, which ends a command right after it has accepted its flags.
@@ -95,20 +75,14 @@ fn errors(arguments: &[&str], variables: &[(&str, &str)]) -> Vec<String> {
 }
 
 #[test]
-fn every_flag_of_every_command_is_used_or_rejected() {
+fn every_inherited_flag_of_every_command_is_accepted_or_rejected() {
     let command_line = locklab::program::command_line();
     for subcommand in command_line.get_subcommands().filter(|it| !it.is_hide_set()) {
         let name = subcommand.get_name();
         let used = USED.iter().find(|(it, _)| *it == name).unwrap_or_else(|| panic!("{name}")).1;
         let used = BTreeSet::from_iter(used.iter().flat_map(|it| it.split_whitespace()));
-        // A command that cannot add latency rejects the flag.
-        let rejects_latency = ["anomaly", "failover", "partition", "nemesis", "check", "check-app"];
-        let flags = subcommand.get_arguments().filter(|it| {
-            it.get_long().is_some_and(|it| it != "latency" || !rejects_latency.contains(&name))
-        });
-        let flags = Vec::from_iter(flags);
-        let typed =
-            Vec::from_iter(flags.iter().filter(|it| it.is_global_set()).map(|it| value(it)));
+        let flags = Vec::from_iter(subcommand.get_arguments().filter(|it| it.is_global_set()));
+        let typed = Vec::from_iter(flags.iter().map(|it| value(it)));
         let mut arguments = vec![name];
         arguments.extend(typed.iter().map(String::as_str));
         arguments.extend(match name {
@@ -146,23 +120,18 @@ fn whether_a_flag_is_used_depends_on_the_others() {
         ("--stock=2 pause", "--stock has no effect"),
         ("--servers=2", ""),
         ("oversell --redis-pool-size=2", "without --redis-mode pooled"),
-        ("retry --redis-tls-ca=ca.pem", "on an embedded server"),
         ("nemesis --redis-url=redis://127.0.0.1:1", "always chooses and starts its own servers"),
         ("partition --redlock-restart-delay=1s", "Use --restart-delay"),
         ("oversell --embed=cluster", "starts only the servers that it needs"),
-        ("oversell --embed=postgres", "--embed has no effect"),
+        ("failover --latency=1ms", "makes its own connections"),
         ("crash --work=1s", "without --ttl-edge"),
-        ("compare --lock=safe --mysql-pool-size=2", "does not use mysql"),
-        ("compare --lock=safe-mysql --mysql-pool-size=2", ""),
-        ("compare --lock=safe-mysql --waiter-limit=on", "no row lock or advisory lock"),
-        ("compare --lock=mysql-lock --waiter-limit=off", ""),
         ("compare --rate=5 --max-in-flight=2", ""),
-        ("oversell --lock=queue --queue-max=2", ""),
-        ("oversell --lock=postgres-row --latency=redis=1ms", "no purchase of this run uses redis"),
         ("retry --retry=none --wait=1s", "--wait has no effect with --retry=none"),
         ("retry --retry=none --wait=1s --lock=postgres-row", ""),
         ("compare --retry=none --base=1s", "--base has no effect with --retry=none"),
+        ("retry --retry=none --max-retries=2", "--max-retries has no effect with --retry=none"),
         ("partition --part=ghost --purchases=20", "on the selected parts"),
+        ("partition --part=etcd-member --restart-delay=9s", "on the selected parts"),
     ]);
 }
 
@@ -173,13 +142,17 @@ fn an_unused_flag_that_leaves_the_result_true_is_accepted() {
         ("--otlp-endpoint= --otlp-sample=0.5", ""),
         ("partition --part=etcd-member --ttl=10s --restart-delay=10s", ""),
         ("oversell --embed= --postgres-url=", ""),
-        ("oversell --lock=postgres-row --embed=postgres", ""),
-        ("oversell --lock=postgres-row --latency=redis=1ms,postgres=1ms", ""),
+        ("oversell --lock=safe --embed=all --postgres-url=postgres://127.0.0.1:1/d", ""),
+        ("compare --lock=safe --mysql-pool-size=2 --waiter-limit=on --queue-max=2", ""),
+        ("oversell --lock=postgres-row --latency=redis=1ms", ""),
+        ("failover --latency=0", ""),
         ("oversell --lock=atomic --ttl=1s --retry=fixed", ""),
         ("compare --lock=atomic --retry=none --base=1s --wait=5s --max-retries=2", ""),
     ]);
     let variables = [("LOCKLAB_SERVERS", "2"), ("LOCKLAB_LATENCY", "redis=0,5ms")];
-    assert_eq!(errors(&["oversell", STOP], &variables), [""; 0]);
+    for command in ["oversell", "failover", "anomaly", "nemesis"] {
+        assert_eq!(errors(&[command, STOP], &variables), [""; 0], "{command}");
+    }
 }
 
 #[test]
@@ -195,29 +168,30 @@ fn an_ambiguous_or_contradictory_value_is_rejected() {
         ("compare --rate=12,500/s", "write 12500/s"),
         ("compare --rate=500,2,500", "write 2500"),
         ("compare --rate=1.500", "Write 1500, or 1.5"),
+        ("compare --rate=1,500,2,500", "write 1500"),
+        ("compare --rate=1,050,2000", "write 1050"),
         ("compare --rate=1/s,500", ""),
+        ("compare --rate=20,500,1000", ""),
+        ("compare --rate=2,5,100", ""),
+        ("compare --rate=2000,5,100", ""),
+        ("crash --ttl-edge --ttl=500 --work=5000", ""),
+        ("crash --ttl-edge --ttl=50 --work=200", ""),
+        ("crash --ttl=500", "needs a unit, as in 500s or 500ms"),
+        ("crash --ttl=800", ""),
         ("compare --rate=1,0.5,0.250,10,100,200,400,1600", ""),
         ("compare --work=0,05ms", "as in 0.05ms"),
         ("compare --work=0,5ms --concurrency=1", ""),
         ("compare --lock=safe --latency=redis=0,5ms", "--latency is a list"),
-        ("compare --latency=redis=0,5ms", ""),
+        ("compare --latency=redis=0ms,5ms", ""),
         ("compare --latency=redis=1,05ms", "--latency is a list"),
         ("--latency=redis=0,5ms", "Write a decimal with a point"),
     ]);
 }
 
 #[test]
-fn advise_rejects_the_flags_of_backends_that_it_does_not_test() {
-    for (arguments, expected) in [
-        ("--protect=booking --postgres-url=postgres://127.0.0.1:1/d", "runs no test"),
-        ("--protect=booking --latency=1ms", "runs no test"),
-        ("--protect=stock-in-redis --mysql-url=mysql://127.0.0.1:1/d", "tests only `atomic`"),
-    ] {
-        let error =
-            usage_error(&Vec::from_iter(["advise"].into_iter().chain(arguments.split(' '))));
-        assert!(
-            error.contains(&format!("has no effect, because this advice {expected}")),
-            "{error}"
-        );
+fn advise_rejects_the_flags_of_backends_if_it_tests_none() {
+    for flag in ["--postgres-url=postgres://127.0.0.1:1/d", "--latency=1ms"] {
+        let error = usage_error(&["advise", "--protect=booking", flag]);
+        assert!(error.contains("has no effect, because this advice runs no test"), "{error}");
     }
 }

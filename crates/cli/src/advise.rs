@@ -1,15 +1,16 @@
 //! The flags of `locklab advise`, which describe the user's case. A test checks that the decision
 //! tree has the same questions and answers.
 
-use clap::{Args, ValueEnum};
+use clap::{Arg, ArgMatches, Args, Command, ValueEnum};
 use serde::Serialize;
 use strum::IntoStaticStr;
 use tokio::time::Duration;
 
 use super::{
-    flag_checks::LabFlag,
+    config::LOGS,
     output::OutputArgs,
     parsers::{any_duration, name, random, seed, ttl},
+    typed::is_typed,
 };
 use locklab_shop::{number, strategy::server::Backend};
 
@@ -99,9 +100,16 @@ pub struct AdviseArgs {
     #[arg(long, conflicts_with_all = ["json", "quiet"])]
     pub details: bool,
 
-    /// The typed flags that matter only if strategies are tested.
+    /// The name of a typed flag that matters only if strategies are tested.
     #[arg(skip)]
-    pub lab_flags: Vec<LabFlag>,
+    pub lab_flag: Option<String>,
+}
+
+/// The value of [`AdviseArgs::lab_flag`].
+pub(super) fn lab_flag(command: &Command, matches: &ArgMatches) -> Option<String> {
+    let configures_lab = |it: &&Arg| it.is_global_set() && it.get_help_heading() != Some(LOGS);
+    let mut flags = command.get_arguments().filter(configures_lab);
+    flags.find(|it| is_typed(matches, it.get_id().as_str()))?.get_long().map(str::to_owned)
 }
 
 impl AdviseArgs {

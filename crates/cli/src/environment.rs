@@ -47,14 +47,16 @@ pub fn reexec_with_clean_env() -> io::Result<()> {
         }
     }
     changes.extend(normalized_variables());
-    if changes.is_empty() {
-        return Ok(());
-    }
+    if changes.is_empty() { Ok(()) } else { reexec(&changes) }
+}
+
+/// Replaces this process with one that has these variables. An empty value removes its variable.
+pub(super) fn reexec(changes: &[(OsString, String)]) -> io::Result<()> {
     let mut arguments = env::args_os();
     let name = arguments.next().unwrap_or_default();
     let mut command = Command::new(env::current_exe()?);
     command.arg0(name).args(arguments);
-    for (name, value) in &changes {
+    for (name, value) in changes {
         match value.as_str() {
             "" => command.env_remove(name),
             value => command.env(name, value),
@@ -68,9 +70,11 @@ fn renamed(name: &str) -> String {
     format!("LOCKLAB_PARENT_{name}")
 }
 
-/// Adds what the user's PostgreSQL URL omits from variables such as `PGSSLMODE`.
+/// Adds what the user's PostgreSQL URL omits from variables such as `PGSSLMODE`. A child gets
+/// a complete URL, which may lead to a relay of `--latency` that `PGHOSTADDR` must not bypass.
 pub(super) fn complete_postgres_url(config: &mut Config) {
     if config.is_external(Backend::Postgres)
+        && !config.is_child()
         && let Some(url) = &mut config.databases.postgres_url
     {
         url.0 = with_libpq_variables(&url.0, |name| env::var(renamed(name)).ok());

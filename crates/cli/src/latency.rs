@@ -26,16 +26,16 @@ impl LatencyFlag {
         self.0.is_empty()
     }
 
+    /// Whether no backend gets any latency.
+    #[must_use]
+    pub fn is_zero(&self) -> bool {
+        self.0.iter().all(|(_, latency)| latency.is_zero())
+    }
+
     /// The latency of a backend. `None`: it gets no relay.
     #[must_use]
     pub fn of(&self, backend: Backend) -> Option<Duration> {
         self.entry(Some(backend)).or_else(|| self.entry(None))
-    }
-
-    /// Whether the flag has an entry for this backend.
-    #[must_use]
-    pub fn names(&self, backend: Backend) -> bool {
-        self.entry(Some(backend)).is_some()
     }
 
     /// The latencies in words, such as `2ms to every backend`.

@@ -16,6 +16,7 @@ mod flag_checks;
 mod holds_format;
 mod inherited;
 mod inherited_flags;
+mod invocation;
 mod latency;
 mod leader;
 mod lock_flag;
@@ -33,9 +34,11 @@ mod secret;
 mod server_process;
 mod sql_connection;
 mod suggestion;
+mod system_cas;
 mod tls;
+mod typed;
 
-use clap::{CommandFactory, FromArgMatches, Parser, Subcommand, error::ErrorKind};
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 
 pub use self::advise::{
     AdviseArgs, Conflict, DoubleSale, Failover, ProcessCount, Runs, Target, WANTING_MAX,
@@ -50,7 +53,6 @@ pub use self::environment::{
     GithubActions, again, check_threads, reexec_with_clean_env, wants_ascii,
 };
 pub use self::failover::{FailoverArgs, FailoverPart};
-pub use self::flag_checks::LabFlag;
 pub use self::holds_format::HoldsFormat;
 pub use self::latency::{LATENCY_MAX_SECS, LatencyFlag};
 pub use self::leader::LeaderArgs;
@@ -70,6 +72,7 @@ pub use self::secret::Secret;
 pub use self::server_process::MemberArgs;
 pub use self::sql_connection::DatabaseArgs;
 pub use self::sql_connection::waits_on_connection;
+pub use self::system_cas::reexec_without_system_cas;
 pub use self::tls::TlsArgs;
 
 /// The exit code for invalid usage or configuration: `EX_USAGE` of sysexits.h.
@@ -137,14 +140,6 @@ impl<C: Subcommand> CommandLine<C> {
         config.clear_empty_values();
         config.inherited = inherited::Inherited::read(is_child);
         environment::complete_postgres_url(config);
-        let name = matches.subcommand_name().unwrap_or("serve");
-        if !config.latency.is_empty() && !scenarios::supports_latency(name) {
-            let message = format!(
-                "`locklab {name}` does not support --latency (LOCKLAB_LATENCY), because it makes \
-                 its own connections to the servers. Remove the flag, or unset the variable\n"
-            );
-            return Err(clap::Error::raw(ErrorKind::ArgumentConflict, message));
-        }
         let mut scenario = match lab {
             Some(LabCommand::Scenario(scenario)) => Some(scenario),
             _ => None,
@@ -152,15 +147,27 @@ impl<C: Subcommand> CommandLine<C> {
         if let Some(scenario) = &mut scenario {
             scenario.fit_defaults(&matches);
         }
-        let lab_flags = flag_checks::check(config, scenario.as_deref(), &command, &matches)?;
+        // A parent has checked the flags of its child.
+        if config.is_child() {
+            return Ok(line);
+        }
+        let (name, own) = matches.subcommand().unwrap_or(("serve", &matches));
+        let command = command.find_subcommand(name).unwrap_or(&command);
+        flag_checks::check(config, scenario.as_deref(), command, own)?;
+        // A latency of 0 allows spikes, which only a server has.
+        let is_idle =
+            name != "serve" && config.latency.is_zero() && !typed::is_typed(own, "latency");
+        if is_idle || !scenarios::supports_latency(name) {
+            config.latency = LatencyFlag::default();
+        }
         let invocation = match scenario.as_deref() {
-            Some(it @ Scenario::Compare(_)) => {
-                flag_checks::invocation(config, it, &command, &matches)
+            Some(it @ Scenario::Compare(args)) => {
+                invocation::invocation(config, it, &args.lock, command, own)
             }
             _ => Vec::new(),
         };
         match scenario {
-            Some(Scenario::Advise(args)) => args.lab_flags = lab_flags,
+            Some(Scenario::Advise(args)) => args.lab_flag = advise::lab_flag(command, own),
             Some(Scenario::Compare(args)) => {
                 args.sized_pools = compare::sized_pools(&matches);
                 args.invocation = invocation;

@@ -157,14 +157,19 @@ pub(super) fn work(text: &str) -> Result<Duration, String> {
 /// The flags of Locklab's predecessor, a lab in PHP, took no units. These parsers accept its
 /// command lines.
 pub(super) mod predecessor {
-    use super::{BareUnit, Duration, duration};
+    use super::{BareUnit, Duration, TTL_MAX, WORK_MAX, duration};
 
     pub fn ttl(text: &str) -> Result<Duration, String> {
-        super::ttl(&with_millis(text))
+        super::ttl(&with_millis(text, TTL_MAX))
+    }
+
+    /// For a TTL that the work must outlast.
+    pub fn ttl_below_work(text: &str) -> Result<Duration, String> {
+        super::ttl(&with_millis(text, WORK_MAX))
     }
 
     pub fn work(text: &str) -> Result<Duration, String> {
-        super::work(&with_millis(text))
+        super::work(&with_millis(text, WORK_MAX))
     }
 
     /// A bare number counts microseconds, as in `delay` over HTTP.
@@ -172,9 +177,9 @@ pub(super) mod predecessor {
         super::work(&if duration::lacks_unit(text) { format!("{text}us") } else { text.to_owned() })
     }
 
-    /// From 1000 up, a bare number can only mean milliseconds: as seconds, it is out of range.
-    fn with_millis(text: &str) -> String {
-        let is_long = duration::parse(text, BareUnit::Millis) >= Some(Duration::from_secs(1));
+    /// A bare number can only mean milliseconds if, as seconds, it would be above `max`.
+    fn with_millis(text: &str, max: Duration) -> String {
+        let is_long = duration::parse(text, BareUnit::Millis) > Some(max / 1_000);
         if is_long && duration::lacks_unit(text) { format!("{text}ms") } else { text.to_owned() }
     }
 }

@@ -175,7 +175,7 @@ pub struct CrashArgs {
     pub ttl_edge: bool,
 
     /// Lock TTL
-    #[arg(long, default_value = "2s", value_parser = predecessor::ttl)]
+    #[arg(long, default_value = "2s", value_parser = predecessor::ttl_below_work)]
     pub ttl: Duration,
 
     /// How long the lock holder works. This flag needs --ttl-edge

@@ -9,13 +9,13 @@ use super::{
     choose_ttl::ChooseTtlArgs,
     compare::CompareArgs,
     failover::FailoverArgs,
-    flag_checks::is_typed,
     leader::LeaderArgs,
     nemesis::NemesisArgs,
     partition::PartitionArgs,
     pitfalls::PitfallsArgs,
     race::{CrashArgs, DeadlockArgs, OversellArgs, PauseArgs, RetryArgs},
     run_all::RunAllArgs,
+    typed::is_typed,
 };
 
 /// The scenarios that inject faults, and so never use the user's servers.
@@ -31,7 +31,7 @@ pub(super) fn uses_external_backends(name: &str) -> bool {
     !FAULT_INJECTING.contains(&name)
 }
 
-/// Whether a subcommand accepts `--latency`.
+/// Whether a subcommand can add `--latency`.
 pub(super) fn supports_latency(name: &str) -> bool {
     uses_external_backends(name) && name != "anomaly"
 }

@@ -53,21 +53,12 @@ pub struct AddedLatency {
 /// The message names the backend, the cause and a fix.
 pub fn check(config: &Config) -> Result<(), String> {
     for &backend in Backend::VARIANTS.iter().filter(|it| config.latency.of(**it).is_some()) {
-        let is_embedded = backend == Backend::Redis || config.embeds(Embed::of(backend));
         match config.urls(backend) {
             Some(urls) => urls::check(backend, &urls)?,
             None if backend == Backend::Redis
                 && matches!(config.embedded_redis(), Some(Embed::Sentinel | Embed::Cluster)) =>
             {
                 return Err(urls::rejection(backend, urls::REDIRECTS));
-            }
-            None if config.latency.names(backend) && !is_embedded => {
-                let name = <&str>::from(backend);
-                return Err(format!(
-                    "--latency (LOCKLAB_LATENCY) names {name}, which is not in use. Remove it \
-                     from the list, or use that backend: with --embed {name} for the server, and \
-                     with --lock for other commands"
-                ));
             }
             None => {}
         }

@@ -165,8 +165,8 @@ async fn report(
     let answer = Some(recommended(decision) + &assumed);
     let needed = if runs_tests(decision, is_detailed) { needed } else { &[] };
     let needed = Vec::from_iter(needed.iter().copied());
-    flags::require_use(args, &needed, decision).map_err(ScenarioError::Usage)?;
     if needed.is_empty() {
+        flags::reject_lab_flag(args, decision).map_err(ScenarioError::Usage)?;
         return Ok((Report { answer, parts, ..Report::new("advise") }, None));
     }
 

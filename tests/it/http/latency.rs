@@ -209,21 +209,16 @@ async fn invalid_spike_changes_nothing() {
 }
 
 #[test]
-fn flag_is_never_ignored() {
+fn a_latency_that_cannot_be_added_is_rejected() {
     for (arguments, words) in [
         ("--latency=fast", "such as 2ms"),
         ("--latency=2sec", "The units are us, ms, s, m, h and d"),
         ("--latency -1ms", "from 0 to 10s"),
         ("--latency=mongo=1ms", "unknown backend 'mongo'"),
         ("--latency=redis=1,redis=2", "two values for redis"),
-        ("--latency=etcd=1ms", "names etcd, which is not in use"),
-        ("compare --lock=safe --latency=mysql=1ms", "names mysql, which is not in use"),
         ("--latency=1ms --embed=sentinel", "tc netem"),
         ("retry --latency=1ms --redis-url=rediss://:hunter2@127.0.0.1:1", "tc netem"),
         ("--latency=1ms --redis-url=http://127.0.0.1:1", "not a Redis URL"),
-        ("nemesis --latency=1ms", "does not support --latency"),
-        ("anomaly --latency=1ms", "does not support --latency"),
-        ("check-app --latency=1ms", "does not support --latency"),
     ] {
         let error = usage_error(&Vec::from_iter(arguments.split(' ')));
         assert!(error.contains(words) && !error.contains("hunter2"), "{arguments}: {error}");

@@ -6,7 +6,6 @@ use super::{
     questions::{Answer, RESOURCE},
 };
 use locklab_cli::AdviseArgs;
-use locklab_shop::strategy::StrategyId;
 
 /// What all flags set, in the order in which it applies.
 pub fn given_settings(args: &AdviseArgs) -> Vec<Setting> {
@@ -44,23 +43,11 @@ pub fn validate(args: &AdviseArgs, resource: &Answer) -> Result<(), String> {
     ))
 }
 
-/// Rejects a typed flag for a backend on which none of the `tested` strategies runs.
-pub fn require_use(
-    args: &AdviseArgs,
-    tested: &[StrategyId],
-    decision: &Decision,
-) -> Result<(), String> {
-    let Some(flag) = args.lab_flags.iter().find(|it| !it.is_used_by(tested)) else {
-        return Ok(());
-    };
-    let names = Vec::from_iter(tested.iter().map(|it| format!("`{}`", it.name())));
-    let tests = match names.is_empty() {
-        true => "runs no test".to_owned(),
-        false => format!("tests only {}", names.join(", ")),
-    };
+/// For advice that runs no test: rejects a typed flag for a backend, which would seem tested.
+pub fn reject_lab_flag(args: &AdviseArgs, decision: &Decision) -> Result<(), String> {
+    let Some(flag) = &args.lab_flag else { return Ok(()) };
     Err(format!(
-        "--{} has no effect, because this advice {tests}. Run it without that flag: `{}`",
-        flag.name,
+        "--{flag} has no effect, because this advice runs no test. Run it without that flag: `{}`",
         decision.command()
     ))
 }

@@ -4,8 +4,10 @@ use std::ffi::{OsStr, OsString};
 
 use clap::{Arg, ArgMatches, Command, parser::ValueSource};
 
-use super::{unused_flags, workload::Workload};
-use crate::{Config, Scenario};
+use strum::VariantArray;
+
+use crate::{Config, Scenario, flag_checks::Run};
+use locklab_shop::strategy::{StrategyId, server::Backend};
 
 /// Replaces the whole value of a secret, because a password can be in any part of an address.
 const REDACTED: &str = "REDACTED";
@@ -15,21 +17,31 @@ const REDACTED: &str = "REDACTED";
 pub fn invocation(
     config: &Config,
     scenario: &Scenario,
+    strategies: &[StrategyId],
     command: &Command,
     matches: &ArgMatches,
 ) -> Vec<OsString> {
-    let Some((name, matches)) = matches.subcommand() else { return Vec::new() };
-    let command = command.find_subcommand(name).unwrap_or(command);
-    let workload = Workload::new(name, command, config, Some(scenario), matches);
+    let run = Run { command, config, scenario: Some(scenario) };
     let is_given = |flag: &&Arg| match matches.value_source(flag.get_id().as_str()) {
         Some(ValueSource::CommandLine) => true,
-        Some(ValueSource::EnvVariable) => unused_flags::reason(flag, &workload).is_none(),
+        Some(ValueSource::EnvVariable) => {
+            run.why_unused(flag).is_none() && !is_of_unused_backend(flag, strategies)
+        }
         _ => flag.get_id() == "seed",
     };
     let flags =
         command.get_arguments().filter(|it| matches.try_contains_id(it.get_id().as_str()).is_ok());
     let words = flags.filter(is_given).filter_map(|flag| word(flag, matches));
-    ["locklab", name].map(OsString::from).into_iter().chain(words).collect()
+    ["locklab", command.get_name()].map(OsString::from).into_iter().chain(words).collect()
+}
+
+/// The name of a backend's flag begins with that of the backend. Every lab connects to Redis.
+fn is_of_unused_backend(flag: &Arg, strategies: &[StrategyId]) -> bool {
+    let definitions = strategies.iter().map(|it| it.definition());
+    let used =
+        Vec::from_iter(definitions.flat_map(|it| [it.backend, it.store.into(), Backend::Redis]));
+    let mut unused = Backend::VARIANTS.iter().filter(|it| !used.contains(it));
+    unused.any(|it| flag.get_id().as_str().starts_with(<&str>::from(it)))
 }
 
 /// `None` if the value is empty, which counts as missing.
