@@ -35,13 +35,19 @@ pub fn invocation(
     ["locklab", command.get_name()].map(OsString::from).into_iter().chain(words).collect()
 }
 
-/// The name of a backend's flag begins with that of the backend. Every lab connects to Redis.
+/// The name of a backend's flag begins with that of the backend, or with `sql`.
+/// Every lab connects to Redis.
 fn is_of_unused_backend(flag: &Arg, strategies: &[StrategyId]) -> bool {
     let definitions = strategies.iter().map(|it| it.definition());
     let used =
         Vec::from_iter(definitions.flat_map(|it| [it.backend, it.store.into(), Backend::Redis]));
-    let mut unused = Backend::VARIANTS.iter().filter(|it| !used.contains(it));
-    unused.any(|it| flag.get_id().as_str().starts_with(<&str>::from(it)))
+    let id = flag.get_id().as_str();
+    let is_of = |backend: &&Backend| {
+        let is_sql = matches!(backend, Backend::Postgres | Backend::MySql);
+        id.starts_with(<&str>::from(*backend)) || is_sql && id.starts_with("sql")
+    };
+    let backends = Vec::from_iter(Backend::VARIANTS.iter().filter(is_of));
+    !backends.is_empty() && !backends.iter().any(|it| used.contains(it))
 }
 
 /// `None` if the value is empty, which counts as missing.

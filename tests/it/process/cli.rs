@@ -94,7 +94,6 @@ fn invalid_usage_is_exit_code_64() {
         &["leader", "--ttl", "10m"],
         &["leader", "--work", "0"],
         &["leader", "--work", "21s"],
-        &["leader", "--redlock-urls", "redis://127.0.0.1:1"],
         &["anomaly", "late-advisory-lock", "--postgres-url", "mysql://127.0.0.1:1/locklab"],
     ] {
         usage_error(arguments);

@@ -26,9 +26,11 @@ fn only_allowed_files_read_the_environment() {
         let readers = [
             "crates/cli/src/environment.rs",
             "crates/cli/src/inherited.rs",
+            "crates/cli/src/system_cas.rs",
             "crates/embedded/src/clean_env.rs",
             // A client must honour libpq's variables.
             "crates/locks/src/clients/sql/connection_url.rs",
+            "crates/locks/src/clients/sql/password_file.rs",
             "checkers/check/src/app/project/server_url.rs",
             // Whether to isolate or to ask, and which secrets to mask.
             "src/checkers/isolation.rs",

@@ -140,7 +140,7 @@ async fn mysql_with_tls() {
     let _cpu = reserve(Share::Core).await;
     let authority = Authority::new();
     // The names of these files are given at the start, and what is in them may change.
-    let certificate = authority.sign("localhost");
+    let certificate = authority.sign("server");
     let mysql = MySql::start_with(&[
         &format!("--ssl-ca={}", authority.ca()),
         &format!("--ssl-cert={}", certificate.cert),
