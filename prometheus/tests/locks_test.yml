@@ -472,6 +472,32 @@ tests:
       - {eval_time: 60s, alertname: LockWaitHigh}
       - {eval_time: 100s, alertname: LockWaitHigh}
 
+  - name: a wait for a connection is no wait for the lock
+    interval: 1s
+    input_series:
+      - {series: 'locklab_lock_wait_seconds_bucket{job="locklab", instance="a:8080", lock="postgres-row", outcome="acquired", le="1"}', values: '0+0x60'}
+      - {series: 'locklab_lock_wait_seconds_bucket{job="locklab", instance="a:8080", lock="postgres-row", outcome="acquired", le="2.5"}', values: '0+10x60'}
+      - {series: 'locklab_lock_wait_seconds_bucket{job="locklab", instance="a:8080", lock="postgres-row", outcome="acquired", le="+Inf"}', values: '0+10x60'}
+      - {series: 'locklab_lock_wait_seconds_count{job="locklab", instance="a:8080", lock="postgres-row", outcome="acquired"}', values: '0+10x60'}
+      - {series: 'locklab_purchase_time_seconds_total{job="locklab", instance="a:8080", lock="postgres-row", part="pool"}', values: '0+19x60'}
+      - {series: 'locklab_purchase_time_seconds_total{job="locklab", instance="a:8080", lock="postgres-row", part="lock"}', values: '0+1x60'}
+      - {series: 'locklab_lock_wait_seconds_bucket{job="locklab", instance="a:8080", lock="mysql-row", outcome="acquired", le="1"}', values: '0+0x60'}
+      - {series: 'locklab_lock_wait_seconds_bucket{job="locklab", instance="a:8080", lock="mysql-row", outcome="acquired", le="2.5"}', values: '0+10x60'}
+      - {series: 'locklab_lock_wait_seconds_bucket{job="locklab", instance="a:8080", lock="mysql-row", outcome="acquired", le="+Inf"}', values: '0+10x60'}
+      - {series: 'locklab_lock_wait_seconds_count{job="locklab", instance="a:8080", lock="mysql-row", outcome="acquired"}', values: '0+10x60'}
+      - {series: 'locklab_purchase_time_seconds_total{job="locklab", instance="a:8080", lock="mysql-row", part="pool"}', values: '0+1x60'}
+      - {series: 'locklab_purchase_time_seconds_total{job="locklab", instance="a:8080", lock="mysql-row", part="lock"}', values: '0+19x60'}
+    alert_rule_test:
+      - eval_time: 40s
+        alertname: LockWaitHigh
+        exp_alerts:
+          - exp_labels: {severity: warning, job: locklab, lock: mysql-row}
+            exp_annotations:
+              summary: 'Long lock waits on mysql-row'
+              description: 'The p99 wait for lock=mysql-row, granted or not, was above 1s and at most 2.5s in the last minute.'
+              runbook_url: 'http://127.0.0.1:8080/docs/alerts.md#lockwaithigh'
+              dashboard: 'http://127.0.0.1:3000/d/locklab-overview?var-lock=mysql-row'
+
   - name: what is recorded of waits, and nothing once nobody waits
     interval: 1s
     input_series:

@@ -646,11 +646,15 @@ spec:
             runbook_url: http://locklab.locklab.svc:8080/docs/alerts.md#retrypatternchanged
             dashboard: http://grafana.monitoring.svc/d/locklab-overview?var-lock={{ $labels.lock }}
 
+        # The wait for a database lock begins with the wait for a connection, which PoolSaturated reports.
         - alert: LockWaitHigh
           expr: |
             job_lock:locklab_lock_wait_seconds:p99_bound_rate1m
               and on (job, lock) job_lock:locklab_lock_wait_seconds:p99_rate1m > 1
               and on (job, lock) sum without (instance, outcome) (increase(locklab_lock_wait_seconds_count[1m])) >= 10
+              unless on (job, lock)
+                sum without (instance, part) (rate(locklab_purchase_time_seconds_total{part="pool"}[1m]))
+                > sum without (instance, part) (rate(locklab_purchase_time_seconds_total{part=~"lock|retry"}[1m]))
           for: 15s
           keep_firing_for: 1m
           labels:
