@@ -40,7 +40,7 @@ use crate::{
             BASE, BODY, CAP, DELAY, EXTENSIONS, FAULT, ITEMS, LOCK, MAX_RETRIES, MISTAKE, ORDER,
             PRODUCT, QUANTITY, RETRY, STRICT, TTL, WAIT, parameters,
         },
-        param_types::{Input, Quantity},
+        param_types::{Input, LockOrder, Quantity},
         params::Fields,
     },
     response::{json::Json, problem::Problem},
@@ -249,11 +249,13 @@ impl PurchaseRequest {
             let detail = "parameter \"quantity\" is null; send a number, or leave it out";
             return Err(Problem::invalid(QUANTITY.name, detail, Quantity::valid()));
         }
-        let (items, is_cart) = take_items(fields, strategy)?;
+        let (items, lock_order) = take_items(fields, strategy)?;
+        let is_cart = lock_order.is_some();
         check_cart(&items, strategy, &app.backends)?;
         let mut order = Order {
             id: OwnerToken::random(),
             items,
+            is_order_given: lock_order == Some(LockOrder::Given),
             key: None,
             run_id: header(headers, RUN_ID, RUN_ID_VALID)?,
             strategy,

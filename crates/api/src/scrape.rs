@@ -11,13 +11,11 @@ use strum::VariantArray;
 
 use locklab_locks::{clients::metrics as clients, fault, metrics::Definition};
 use locklab_shop::{
-    bottleneck::Totals,
     metrics::definitions as def,
     mistake::Mistake,
     outcome::Outcome,
-    reason::Reason,
     strategy::{StrategyId, StrategyMap},
-    time::{Blocker, Part},
+    time::Part,
 };
 
 /// Puts the value of a series where it belongs.
@@ -57,12 +55,6 @@ const STRATEGY_METRICS: &[(&Definition, Read<Counts>)] = &[
         }
     }),
     (&def::PURCHASE_TIME, |it, labels, value| add_to(&mut it.time, labels.get("part"), value)),
-    (&def::PURCHASE_BLOCKED, |it, labels, value| {
-        add_to(&mut it.blocked, labels.get("blocker"), value);
-    }),
-    (&def::PURCHASE_FAILURES, |it, labels, value| {
-        add_to(&mut it.gave_up, labels.get("reason"), value);
-    }),
     (&def::LOCK_ATTEMPTS, |it, _, value| it.attempts += value),
     (&def::LOCK_PURCHASES, |it, labels, value| match labels.get("contended") {
         "true" => it.contended += value,
@@ -184,8 +176,6 @@ pub struct Counts {
     pub retries: f64,
     /// The durations of the purchases, in seconds.
     pub time: EnumMap<Part, f64>,
-    pub blocked: EnumMap<Blocker, f64>,
-    pub gave_up: EnumMap<Reason, f64>,
     /// Leases that ended before their holders had finished.
     pub violations: f64,
     pub oversold: f64,
@@ -212,8 +202,6 @@ impl Counts {
     fn add(&mut self, other: &Self, factor: f64) {
         add_all(&mut self.purchases, &other.purchases, factor);
         add_all(&mut self.time, &other.time, factor);
-        add_all(&mut self.blocked, &other.blocked, factor);
-        add_all(&mut self.gave_up, &other.gave_up, factor);
         for (sum, delta) in self.numbers().into_iter().zip(other.clone().numbers()) {
             *sum += factor * *delta;
         }
@@ -247,24 +235,6 @@ impl Counts {
 
     pub fn all(&self) -> f64 {
         self.purchases.values().sum()
-    }
-
-    /// The sums from which a bottleneck is named. `load` is that of the same period.
-    pub fn totals(&self, load: &Load) -> Totals {
-        let mut totals = Totals {
-            purchases: self.all(),
-            contended: self.contended,
-            retries: self.retries,
-            time: self.time,
-            blocked: self.blocked,
-            holds: self.hold.count(),
-            hold_time: self.hold.sum(),
-            lag_samples: load.lag.count(),
-            lag_time: load.lag.sum(),
-            ..Totals::default()
-        };
-        self.gave_up.iter().for_each(|(reason, count)| totals.gave_up[reason] = *count);
-        totals
     }
 
     fn is_empty(&self) -> bool {

@@ -1,41 +1,50 @@
-//! Names what limits a run, from the time that its purchases have measured. k6, `compare` and the
-//! live pages all print the answer of [`find`].
+//! Lists what limits a run, from the failures and the time that its purchases have recorded. k6,
+//! `compare` and the live pages all print the answer of [`find`].
 
 mod cause;
+mod change;
 mod explain;
+mod rules;
 mod run;
 mod totals;
 
 use self::run::Run;
 pub use self::{
     cause::Cause,
-    explain::{CPU_ADVICE, Interface},
-    run::Load,
+    change::{Change, Interface},
+    explain::CPU_ADVICE,
+    run::Generator,
     totals::Totals,
 };
 use crate::strategy::StrategyId;
 
-/// What limits a run. The texts are whole sentences, in which backticks mark code.
+/// One thing that limits a run. The texts are whole sentences, in which backticks mark code.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Bottleneck {
+pub struct Finding {
     pub cause: Cause,
     /// The measurements that show the cause.
     pub evidence: String,
     /// What helps.
     pub advice: String,
+    /// The parameters that follow the advice. `None` if the fix is a flag or a machine.
+    pub change: Option<Change>,
 }
 
-/// The bottleneck of a strategy's purchases. `None`: they were healthy, or no wait stands out.
+/// What limits a strategy's purchases, the cheapest change first. A healthy run has no finding.
 #[must_use]
 pub fn find(
     strategy: StrategyId,
     totals: &Totals,
-    load: &Load,
+    generator: &Generator,
     interface: Interface,
-) -> Option<Bottleneck> {
-    let run = Run { strategy: strategy.definition(), totals, load };
-    let cause = run.cause()?;
-    Some(Bottleneck { cause, evidence: run.evidence(cause), advice: run.advice(cause, interface) })
+) -> Vec<Finding> {
+    let run = Run { strategy: strategy.definition(), totals, generator };
+    let finding = |cause| {
+        let change = run.change(cause);
+        let advice = run.advice(cause, change.as_ref(), interface);
+        Finding { cause, evidence: run.evidence(cause), advice, change }
+    };
+    run.causes().into_iter().map(finding).collect()
 }
 
 #[cfg(test)]

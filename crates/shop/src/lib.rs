@@ -15,7 +15,8 @@
 //!   ledger in the same atomic step.
 //! - The [`Recorder`](history::recorder::Recorder) appends each step to the product's [`history`].
 //!   The [`audit`] finds an oversell in the ledger, and overlapping holders in the history.
-//! - A receipt says where the purchase's [`time`] went, and [`bottleneck`] names the cause.
+//! - A receipt says where the purchase's [`time`] went, and the [`reason`] if it failed.
+//!   From those, [`bottleneck`] lists what limits a run.
 //!
 //! Large futures that other packages await are boxed. Otherwise, each of those packages would
 //! compile their bodies again.

@@ -27,6 +27,9 @@ pub struct Order {
     /// What to buy, all or nothing. Locks are taken in this order. There is at least one item, and
     /// no product appears twice.
     pub items: Vec<Item>,
+    /// Whether the client asked for the locks in its own order, instead of in sorted order.
+    #[serde(default)]
+    pub is_order_given: bool,
     /// Where the result is stored, if the client sent an idempotency key.
     pub key: Option<IdempotencyRecord>,
     /// The load test that the order belongs to, if its client named one.
@@ -62,6 +65,7 @@ impl Order {
         Self {
             id: OwnerToken::random(),
             items: vec![Item { product, quantity: 1 }],
+            is_order_given: false,
             key: None,
             run_id: None,
             strategy,

@@ -59,7 +59,6 @@ use crate::{
     },
     outcome::Outcome,
     product::{Item, Product},
-    reason::Reason,
     shop::{
         factory::StrategyImpl, lock_holders::SnapshotCache, metrics::ShopMetrics,
         recent_products::RecentProducts, recent_runs::RecentRuns,
@@ -307,25 +306,19 @@ impl Shop {
     ) -> Receipt {
         self.close_account(account, order, &mut receipt, is_contended);
         self.notify_if_default_is_missing(&receipt);
-        let is_new_purchase =
-            !receipt.repeated && !receipt.failure.as_ref().is_some_and(Failure::is_rejection);
-        self.record_request(order, &receipt);
-        if is_new_purchase {
-            self.record_purchase(order, &receipt, is_contended);
-            self.watch_for_stuck_locks(order, &receipt);
-            if self.recent_runs.note(order, &receipt) {
-                self.metrics.runs[order.strategy][order.patience.policy].increment(1);
-            }
-        }
         let is_known = order.strategy.definition().has_waiters() && !receipt.repeated;
         receipt.contended = is_known.then_some(is_contended);
+        self.record_request(order, &receipt);
+        if receipt.is_new_purchase() {
+            self.record_purchase(order, &receipt, is_contended);
+            self.watch_for_stuck_locks(order, &receipt);
+        }
         receipt
     }
 
     /// Counts an order that the server has turned away before its purchase began.
     pub fn note_rejection(&self, order: &Order) {
-        let receipt = Receipt { reason: Some(Reason::Rejected), ..Receipt::default() };
-        self.record_request(order, &receipt);
+        self.record_request(order, &Receipt::shed());
     }
 
     /// Wakes the callers of [`Self::until_missed`].
@@ -337,7 +330,7 @@ impl Shop {
         }
     }
 
-    /// Records the metrics that also count replayed and rejected requests.
+    /// Records what also counts replayed and rejected requests.
     fn record_request(&self, order: &Order, receipt: &Receipt) {
         let metrics = self.metrics.of(order.strategy);
         metrics.retries.increment(receipt.retries.into());
@@ -346,6 +339,8 @@ impl Shop {
         }
         if receipt.repeated {
             self.metrics.repeated.increment(1);
+        } else if self.recent_runs.note(order, receipt) {
+            self.metrics.runs[order.strategy][order.patience.policy].increment(1);
         }
     }
 

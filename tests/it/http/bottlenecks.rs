@@ -76,10 +76,14 @@ impl<'a> Load<'a> {
 async fn contention_is_the_lock_the_retry_delay_or_conflicts() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
-    for (lock, query) in [("safe", "retry=notify"), ("watchdog", "retry=none"), ("queue", "")] {
+    for (lock, query, cause) in [
+        ("safe", "retry=notify", Cause::Lock),
+        ("watchdog", "retry=none", Cause::ShortWait),
+        ("queue", "", Cause::Lock),
+    ] {
         let query = format!("delay=200ms&{query}");
         let load = Load { think_time: Duration::from_millis(100), ..Load::new(lock, 6, 1, &query) };
-        load.assert_planted(&server, Cause::Lock).await;
+        load.assert_planted(&server, cause).await;
     }
     let polls = Load::new("fenced", 8, 1, "delay=100ms&retry=fixed&base=2s");
     let polls = Load { think_time: Duration::from_secs(2), ..polls };

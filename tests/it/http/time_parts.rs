@@ -173,12 +173,13 @@ async fn since_limits_the_answer_to_later_purchases_of_the_same_server() {
     let since = format!("/bottleneck?since={}", before["totals"].as_str().unwrap());
     let idle = server.get(&since).await.json;
     assert_eq!((&idle["purchases"], &idle["time_ms"]), (&0.into(), &Value::Null));
-    server.post("/purchase?product=free&delay=20ms").await.assert_outcome("sold");
-    let healthy = server.get(&format!("{since}&met_target=true")).await.json;
+    // So long that no delay of a busy machine is a quarter of it.
+    server.post("/purchase?product=free&delay=1500ms").await.assert_outcome("sold");
+    let healthy = server.get(&since).await.json;
     assert_eq!((&healthy["purchases"], &healthy["bottleneck"]), (&1.into(), &Value::Null));
-    assert!(healthy["time_ms"]["work"].as_f64() >= Some(19.999), "{healthy}");
+    assert!(healthy["time_ms"]["work"].as_f64() >= Some(1499.999), "{healthy}");
     assert_eq!(healthy["time_ms"]["fault"], 0.0);
-    let lacks_vus = format!("{since}&met_target=true&rate=500&products=500&vus=2&dropped=9");
+    let lacks_vus = format!("{since}&met_target=false&rate=500&products=500&vus=2&dropped=9");
     assert_eq!(server.get(&lacks_vus).await.json["bottleneck"]["cause"], "generator");
 
     for foreign in [other.get(&since).await, server.get(&format!("{since}&lock=fenced")).await] {

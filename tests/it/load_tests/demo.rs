@@ -73,7 +73,7 @@ async fn demo_script_runs_as_written() {
     // What `/live` shows after each command.
     let expected: [&[&str]; 4] = [
         &["lock=none</code>: 50 sold, 49 oversold", "As intended"],
-        &["retry=none</code>: 1 sold, 0 oversold", "No problems"],
+        &[" lock busy), 1 sold, 0 oversold", "No problems"],
         &["Critical: <code>lock=safe</code> oversold", " expired"],
         &[
             "lock=fenced</code> <code>retry=",

@@ -72,9 +72,11 @@ async fn a_strategy_that_copes_has_no_cause() {
 
 /// Without retries, the clients that give up spend no time waiting.
 #[tokio::test]
-async fn clients_that_give_up_at_once_name_the_lock() {
+async fn clients_that_give_up_at_once_are_told_to_wait() {
     let flags = "--lock=safe --retry=none --rate=100 --work=400ms --duration=100ms";
-    assert_named(flags, "the lock", "found the lock held").await;
+    let report = assert_named(flags, "too short a wait for the lock", "`--retry=notify`").await;
+    assert_eq!(report["parts"][1]["tables"][0]["id"], "failures");
+    assert!(column(&report, "failures", "reasons")[0].ends_with(" lock busy"), "{report}");
 }
 
 #[tokio::test]

@@ -4,6 +4,8 @@ mod docs_pages;
 mod event_streams;
 mod lessons;
 mod live_page;
+#[cfg(feature = "slow-tests")]
+mod live_runs;
 mod load_tests;
 mod lock_pages;
 mod mistakes;

@@ -10,17 +10,20 @@ use crate::{
 };
 use locklab_shop::{backends::Backends, product::Item, stock::QUANTITY_MAX, strategy::StrategyId};
 
-/// The items of an order, and whether they were given as a cart.
+/// The items of an order, and their lock order if they were given as a cart.
 ///
 /// # Errors
 /// The items are not valid, or there are several and the strategy sells one product at a time.
-pub fn take_items(fields: &mut Fields, strategy: StrategyId) -> Result<(Vec<Item>, bool), Problem> {
+pub fn take_items(
+    fields: &mut Fields,
+    strategy: StrategyId,
+) -> Result<(Vec<Item>, Option<LockOrder>), Problem> {
     if !fields.has(&ITEMS) {
         let product = fields.take_or_default(&PRODUCT)?;
         let quantity = fields.take_or_default(&QUANTITY)?.0;
         // With one item, lock order is irrelevant, but its value is still validated.
         fields.take(&ORDER)?;
-        return Ok((vec![Item { product, quantity }], false));
+        return Ok((vec![Item { product, quantity }], None));
     }
     if let Some(conflicting) = [&PRODUCT.any, &QUANTITY.any].into_iter().find(|it| fields.has(it)) {
         let detail = format!(
@@ -61,10 +64,11 @@ pub fn take_items(fields: &mut Fields, strategy: StrategyId) -> Result<(Vec<Item
         );
         return reject(&detail, "one product per purchase");
     }
-    if fields.take_or_default(&ORDER)? == LockOrder::Sorted {
+    let order = fields.take_or_default(&ORDER)?;
+    if order == LockOrder::Sorted {
         items.sort_unstable_by(|one, other| one.product.cmp(&other.product));
     }
-    Ok((items, true))
+    Ok((items, Some(order)))
 }
 
 /// Rejects items that the strategy cannot sell together.

@@ -29,6 +29,7 @@ pub(super) fn render(results: &LabReport) -> Html {
         } @else if let Some(part) = comparison {
             section.part.panel {
                 (header(part))
+                (table(part, "failures"))
                 @if let Some(best) = part.find_table("best") { (ranking(report, best)) }
                 (time_charts(part))
                 @for id in ["bottlenecks", "settings"] { (table(part, id)) }
@@ -53,7 +54,7 @@ fn sweep(part: &Part) -> Html {
     html! {
         section.part.panel.sweep {
             (header(part))
-            (table(part, "capacity"))
+            @for id in ["failures", "capacity"] { (table(part, id)) }
             div.sweep-charts {
                 @for picture in &part.pictures {
                     @if let Picture::Lines(lines) = picture {

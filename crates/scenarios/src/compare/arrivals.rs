@@ -85,7 +85,7 @@ pub async fn run(
     let mut lags_ms = Vec::new();
     let mut unsent = 0;
     let mut record = |ended: Result<Ended, JoinError>| {
-        let Ended { entry, mut receipt, is_sent, lag, task_lag, is_held_back } =
+        let Ended { entry, order, mut receipt, is_sent, lag, task_lag, is_held_back } =
             ended.map_err(io::Error::other)?;
         unsent += usize::from(!is_sent);
         let mut time = receipt.time;
@@ -95,7 +95,7 @@ pub async fn run(
         // The wait for --max-in-flight is no sign of a lack of CPU, so the totals omit it.
         receipt.time.add(Part::Locklab, if is_held_back { task_lag } else { lag });
         if is_sent || !is_held_back {
-            purchases.totals.record(&receipt);
+            purchases.totals.record(&order, &receipt);
         }
         purchases.contended += usize::from(receipt.contended == Some(true));
         purchases.entries.push(entry);
@@ -147,6 +147,7 @@ struct Client {
 
 struct Ended {
     entry: RunEntry,
+    order: Order,
     receipt: Receipt,
     is_sent: bool,
     /// How late it started, and how much of that its task waited for a thread.
@@ -161,18 +162,20 @@ impl Client {
         let task_lag = spawned.elapsed();
         let lag = due.elapsed();
         // The wait counts from the scheduled time, which bounds the run.
-        order.patience.wait = order.patience.wait.saturating_sub(lag);
+        let wait = order.patience.wait;
+        order.patience.wait = wait.saturating_sub(lag);
         let is_sent = !order.patience.wait.is_zero();
         let receipt = match is_sent {
             true => shop.purchase(&order).await,
             false => Receipt {
                 outcome: Outcome::Busy,
-                reason: Some(Reason::Rejected),
+                reason: Some(Reason::Disconnected),
                 ..Receipt::blank(1)
             },
         };
+        order.patience.wait = wait;
         let entry = RunEntry::new(0, &order, &receipt, due_ns, clock::now_ns());
-        Ended { entry, receipt, is_sent, lag, task_lag, is_held_back }
+        Ended { entry, order, receipt, is_sent, lag, task_lag, is_held_back }
     }
 }
 

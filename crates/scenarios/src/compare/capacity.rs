@@ -146,7 +146,7 @@ mod tests {
     #[test]
     fn overlapping_ranges_single_runs_and_own_limits_are_a_tie() {
         let mut pooled = series("fenced", 100.0, &[1.0, 2.0]);
-        pooled.points[1].bottleneck = Some(found(Cause::Pool));
+        pooled.points[1].findings = found(Cause::Pool);
         assert!(sentence(Axis::Rate, &pooled).ends_with("a connection pool. Fix pool."));
         for other in
             [series("fenced", 200.0, &[50.0, 90.0]), series("fenced", 200.0, &[90.0]), pooled]
@@ -184,7 +184,7 @@ mod tests {
             (None, ["200", "growing backlog"]),
         ] {
             let mut limited = series("safe", 100.0, &[1.0]);
-            limited.points[1].bottleneck = cause.map(found);
+            limited.points[1].findings = cause.map(found).unwrap_or_default();
             assert_eq!(rows(&[limited])[0][4..], expected);
         }
     }
@@ -192,7 +192,7 @@ mod tests {
     #[test]
     fn pool_of_the_users_size_is_a_breaking_point_and_can_lose() {
         let mut pooled = series("fenced", 100.0, &[1.0, 2.0]);
-        pooled.points[1].bottleneck = Some(found(Cause::Pool));
+        pooled.points[1].findings = found(Cause::Pool);
         pooled.points[1].is_users_pool = true;
         let all = [pooled, series("safe", 200.0, &[30.0, 50.0])];
         assert_eq!(rows(&all)[1][4..], ["200", "a connection pool"]);

@@ -60,7 +60,7 @@ mod tests {
             p99_target_ms: Some(300.0),
             ..example::point(Some(rate), &[rate], &[p99_ms])
         };
-        let limited = |point| Point { bottleneck: Some(example::found(Cause::Cpu)), ..point };
+        let limited = |point| Point { findings: example::found(Cause::Cpu), ..point };
         let lossy = |point| Point { failure: Some(LockOutcome::LostUpdates), ..point };
         let busy = |seconds, point: Point| Point {
             utilisation: 0.9,

@@ -14,7 +14,7 @@ use crate::{
 };
 use locklab_cli::CompareArgs;
 use locklab_shop::{
-    bottleneck::{Bottleneck, Cause},
+    bottleneck::{Cause, Finding},
     strategy::StrategyId,
 };
 
@@ -106,10 +106,10 @@ fn name(cell: Cell, load: &Load, sweep: Option<&Sweep>) -> String {
 }
 
 /// The limit of this machine that kept a run from coping with its rate.
-fn machine_limit(sample: &Sample, args: &CompareArgs) -> Option<Bottleneck> {
+fn machine_limit(sample: &Sample, args: &CompareArgs) -> Option<Finding> {
     sample.load.rate?;
     let point = Point::of(&[sample], args).filter(|it| !it.copes())?;
-    point.bottleneck.filter(|it| matches!(it.cause, Cause::Cpu | Cause::Generator))
+    point.findings.into_iter().next().filter(|it| matches!(it.cause, Cause::Cpu | Cause::Generator))
 }
 
 fn is_hopeless(Sample { load, sold_per_s, .. }: &Sample) -> bool {

@@ -111,10 +111,16 @@ impl Series {
         [self.breaking_point(), self.highest()].into_iter().flatten().find_map(Point::own_limit)
     }
 
+    /// Whether too many of its looping clients failed.
+    pub fn is_failing(&self) -> bool {
+        self.highest().is_some_and(Point::turns_clients_away)
+    }
+
     /// Whether its looping clients bought as much as those of `other`, in some of their runs.
     fn sells_like(&self, other: &Self) -> bool {
         self.highest().zip(other.highest()).is_some_and(|(own, other)| {
             own.load.rate.is_none()
+                && own.turns_clients_away() == other.turns_clients_away()
                 && own.load == other.load
                 && own.throughput.max >= other.throughput.min
         })
@@ -146,16 +152,16 @@ pub struct Verdict<'a> {
 }
 
 impl<'a> Ranking<'a> {
-    /// The safe ones come first. Then the heaviest load decides, the throughput of looping clients,
-    /// and the p99. Of a strategy's policies with overlapping throughput, the lowest p99 is best,
-    /// unless its clients only gave up sooner.
+    /// The safe ones come first, and then those whose clients buy. Then the heaviest load decides,
+    /// the throughput of looping clients, and the p99. Of a strategy's policies with overlapping
+    /// throughput, the lowest p99 is best.
     pub fn new(axis: Axis, all: &'a [Series]) -> Self {
-        let latency = |it: &Series| it.highest().map(|it| (it.turns_clients_away(), it.p99_ms));
+        let latency = |it: &Series| it.highest().map(|it| it.p99_ms);
         let key = |it: &Series| {
             let point = it.highest();
             let load = point.map_or(f64::INFINITY, |it| -axis.of_load().value(&it.load));
             let sold = point.filter(|it| it.load.rate.is_none()).map(|it| -it.throughput.median);
-            (!it.is_ranked, it.warning.is_some(), load, sold, latency(it))
+            (!it.is_ranked, it.warning.is_some(), it.is_failing(), load, sold, latency(it))
         };
         let mut sorted: Vec<&Series> = all.iter().collect();
         sorted.sort_by(|one, other| key(one).partial_cmp(&key(other)).unwrap_or(Ordering::Equal));
@@ -201,13 +207,13 @@ fn first_of_each_strategy<'a>(all: impl Iterator<Item = &'a Series>) -> Vec<&'a 
 }
 
 /// A lead counts if the ranges over the runs are apart. One run has no range, and a limit of the
-/// setup hides what a rival can do.
+/// setup hides what a rival can do. Otherwise, a rival whose purchases fail has lost.
 fn is_tied(first: &Series, rival: &Series) -> bool {
     let points = first.highest().zip(rival.highest()).filter(|(one, other)| one.load == other.load);
     let is_close = points.is_some_and(|(best, point)| {
-        let is_as_fast = point.run_p99s_ms.min <= best.run_p99s_ms.max
-            && point.turns_clients_away() == best.turns_clients_away();
+        let is_as_fast = point.run_p99s_ms.min <= best.run_p99s_ms.max;
         match best.load.rate {
+            _ if rival.is_failing() => false,
             _ if best.throughput.count == 1 || point.throughput.count == 1 => true,
             Some(_) => is_as_fast,
             None => rival.sells_like(first) && (is_as_fast || rival.lock != first.lock),
@@ -221,10 +227,14 @@ pub(super) mod tests {
     use super::*;
     use crate::compare::time_parts::TimeParts;
     use locklab_report::summary::Summary;
-    use locklab_shop::bottleneck::{Bottleneck, Cause};
+    use locklab_shop::{
+        bottleneck::{Cause, Finding},
+        reason::Failures,
+    };
 
-    pub fn found(cause: Cause) -> Bottleneck {
-        Bottleneck { cause, evidence: String::new(), advice: format!("Fix {}.", cause.id()) }
+    pub fn found(cause: Cause) -> Vec<Finding> {
+        let advice = format!("Fix {}.", cause.id());
+        vec![Finding { cause, evidence: String::new(), advice, change: None }]
     }
 
     /// A point whose runs had these throughputs and p99s.
@@ -235,6 +245,7 @@ pub(super) mod tests {
             purchases: 1_000,
             throughput: Summary::of(sold).unwrap(),
             turned_away: 0.01,
+            failures: Failures::default(),
             contention: 0.9,
             p50_ms: 1.0,
             p99_ms: run_p99s_ms.median,
@@ -246,7 +257,7 @@ pub(super) mod tests {
             failure: None,
             has_backlog: false,
             utilisation: 0.5,
-            bottleneck: Some(found(Cause::Lock)),
+            findings: found(Cause::Lock),
             is_users_pool: false,
         }
     }

@@ -194,19 +194,18 @@ pub fn answer(ranking: &Ranking<'_>) -> Option<String> {
             raise --duration";
         return Some(format!("No winner: {reason}."));
     }
+    let rate = best.throughput.words(" units/s");
+    let result = format!("{} sold {rate}", name(first));
+    if first.is_failing() {
+        return Some(format!("No winner: {result}, but {}.", best.failure_words()));
+    }
     let mut points = tied.iter().filter_map(|it| it.highest()).chain([best]);
     if !tied.is_empty() && points.any(|it| it.throughput.count == 1) {
         let reason = "some strategies were measured only once. Raise --runs";
         return Some(format!("No clear winner, because {reason}."));
     }
-    let rate = best.throughput.words(" units/s");
-    let result = format!("{} sold {rate}", name(first));
-    let failed = match best.turns_clients_away() {
-        true => format!(", but {} of its purchases failed", percent(best.turned_away)),
-        false => String::new(),
-    };
     if tied.is_empty() {
-        return Some(format!("Winner: {result}, with no oversell{failed}."));
+        return Some(format!("Winner: {result}, with no oversell."));
     }
     let mut by_limit: BTreeMap<Option<String>, Vec<String>> = BTreeMap::new();
     tied.iter().for_each(|it| by_limit.entry(it.possible_limit()).or_default().push(name(it)));
@@ -218,7 +217,7 @@ pub fn answer(ranking: &Ranking<'_>) -> Option<String> {
             format!(" That range overlaps with {others}.")
         }
     });
-    Some(format!("No clear winner: {result}{failed}.{}", String::from_iter(reasons)))
+    Some(format!("No clear winner: {result}.{}", String::from_iter(reasons)))
 }
 
 /// All runs of one strategy with one retry policy.
@@ -373,7 +372,7 @@ mod tests {
         axis::Axis,
         ranking::tests::{found, point, series},
     };
-    use locklab_shop::bottleneck::Cause;
+    use locklab_shop::{bottleneck::Cause, reason::Reason};
 
     fn looping((name, sold): (&'static str, &[f64])) -> Series {
         series(name, vec![point(None, sold, &[1.0])])
@@ -390,10 +389,24 @@ mod tests {
     #[test]
     fn rival_at_a_limit_of_the_setup_has_not_lost() {
         let mut all = [looping(("safe", &[600.0, 610.0])), looping(("fenced", &[190.0, 200.0]))];
-        all[0].points[0].turned_away = 0.4;
-        all[1].points[0].bottleneck = Some(found(Cause::Pool));
-        let expected = "No clear winner: `safe` sold 605 units/s (600 to 610), but 40% of its \
-            purchases failed. `fenced` was limited by a connection pool. Fix pool.";
+        all[1].points[0].findings = found(Cause::Pool);
+        let expected = "No clear winner: `safe` sold 605 units/s (600 to 610). `fenced` was \
+            limited by a connection pool. Fix pool.";
+        assert_eq!(answer(&all).unwrap(), expected);
+    }
+
+    #[test]
+    fn a_strategy_whose_purchases_fail_neither_wins_nor_ties() {
+        let mut all = [looping(("safe", &[600.0, 610.0])), looping(("fenced", &[590.0, 602.0]))];
+        let fail = |series: &mut Series| {
+            series.points[0].turned_away = 0.4;
+            series.points[0].failures[Reason::LockBusy] = 400.0;
+        };
+        fail(&mut all[0]);
+        assert!(answer(&all).unwrap().starts_with("Winner: `fenced` "));
+        fail(&mut all[1]);
+        let expected = "No winner: `safe` sold 605 units/s (600 to 610), but 40% of its purchases \
+            failed (400 lock busy).";
         assert_eq!(answer(&all).unwrap(), expected);
     }
 

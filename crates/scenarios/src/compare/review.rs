@@ -105,7 +105,7 @@ mod tests {
         assert_eq!(gain(&all).unwrap(), expected);
         all[0].points[0].turned_away = 0.07;
         assert!(gain(&all).unwrap().ends_with("The failed purchases go from 7.0% to 1.0%."));
-        all[0].points[0].bottleneck = Some(example::found(Cause::Cpu));
+        all[0].points[0].findings = example::found(Cause::Cpu);
         assert_eq!(gain(&all), None, "a limit of the setup is no loss");
         let mut all = [series("safe", 400.0, [9.0, 11.0]), series("atomic", 400.0, [8.0, 10.0])];
         assert!(gain(&all).unwrap().contains("may be chance"));

@@ -7,13 +7,12 @@ use locklab_report::{
     summary::{Summary, short},
 };
 use locklab_shop::{
-    bottleneck::{self, Bottleneck, Cause, Interface, Totals},
+    bottleneck::{self, Cause, Finding, Generator, Interface, Totals},
     measure::{clock::millis, sample},
+    reason::{FAILED_SHARE_MAX, Failures},
     strategy::{Exclusion, server::Backend},
 };
 
-/// The largest share of clients that a strategy may turn away, and still cope.
-const TURNED_AWAY_MAX: f64 = 0.01;
 /// From this utilisation on, a queue can need longer than a run to reach its steady state.
 const UNSETTLED_UTILISATION: f64 = 0.85;
 /// In this many relaxation times, the p99 of a queue that starts empty nears its steady value.
@@ -27,6 +26,8 @@ pub struct Point {
     pub throughput: Summary,
     /// The share of purchases that bought nothing.
     pub turned_away: f64,
+    /// Why they did. It omits those that the generator could not send.
+    pub failures: Failures,
     /// The share of the purchases that started and were contended. NaN without a lock or queue.
     pub contention: f64,
     pub p50_ms: f64,
@@ -47,7 +48,8 @@ pub struct Point {
     /// The rate times the mean hold, per product. NaN without a rate, or if purchases of a product
     /// need not take turns.
     pub utilisation: f64,
-    pub bottleneck: Option<Bottleneck>,
+    /// What limited the runs, the cheapest change first.
+    pub findings: Vec<Finding>,
     /// Whether the strategy's pool is part of the user's system, and so no limit of the setup.
     pub is_users_pool: bool,
 }
@@ -82,11 +84,14 @@ impl Point {
         let pool = [definition.backend, definition.store.into()]
             .into_iter()
             .find(|it| matches!(it, Backend::Postgres | Backend::MySql));
-        let point = Self {
+        let mut totals = Totals::default();
+        runs.iter().for_each(|it| totals.add(&it.traffic.totals, 1.0));
+        Some(Self {
             load,
             purchases: latencies.len(),
             throughput,
             turned_away: share(&|it| it.traffic.turned_away as f64),
+            failures: totals.failures,
             contention,
             p50_ms: sample::median(&latencies),
             p99_ms: sample::quantile(&latencies, 0.99),
@@ -98,39 +103,26 @@ impl Point {
             failure: runs.iter().filter_map(|it| it.outcome).max().filter(|it| !it.is_right()),
             has_backlog: traffic::is_growing(median(&|it| it.traffic.backlog_growth), &load),
             utilisation: rate * mean_hold_s / f64::from(load.products),
-            bottleneck: None,
+            findings: bottleneck::find(cell.lock, &totals, &generator(runs), Interface::Compare),
             is_users_pool: load.rate.is_some()
                 && args.sized_pools.contains(&pool.unwrap_or(Backend::Redis)),
-        };
-        Some(Self { bottleneck: point.find_bottleneck(runs), ..point })
-    }
-
-    /// A strategy that copes has no bottleneck, but a limit of the setup may still cost it the lead.
-    fn find_bottleneck(&self, runs: &[&Sample]) -> Option<Bottleneck> {
-        let Load { rate, products, processes, .. } = self.load;
-        let mut totals = Totals::default();
-        runs.iter().for_each(|it| totals.add(&it.traffic.totals, 1.0));
-        let lags = runs.iter().filter_map(|it| it.traffic.generator_lag);
-        let median = |of: fn(&Sample) -> Option<f64>| {
-            Summary::of(&Vec::from_iter(runs.iter().filter_map(|it| of(it)))).map(|it| it.median)
-        };
-        let copes = rate.map(|_| self.copes());
-        let load = bottleneck::Load {
-            met_target: copes.filter(|copes| !copes),
-            rate,
-            products: Some(products.into()),
-            clients_max: rate.map(|_| runs[0].traffic.clients_max.into()),
-            dropped: lags.map(|it| it.held_back as f64).sum(),
-            cpu_share: median(|it| it.traffic.cpu_share),
-            cpu_demand: median(|it| it.traffic.cpu_demand),
-            processes: Some(processes.into()),
-        };
-        bottleneck::find(runs[0].cell.lock, &totals, &load, Interface::Compare)
-            .filter(|it| copes != Some(true) || it.cause.is_setup_limit())
+        })
     }
 
     pub fn turns_clients_away(&self) -> bool {
-        self.turned_away > TURNED_AWAY_MAX
+        self.turned_away > FAILED_SHARE_MAX
+    }
+
+    /// How many purchases failed, and why, as a clause.
+    pub fn failure_words(&self) -> String {
+        format!("{} of its purchases failed ({})", percent(self.turned_away), self.reasons())
+    }
+
+    pub fn reasons(&self) -> String {
+        let unsent = (self.turned_away * self.purchases as f64).round() - self.failures.total();
+        let reasons = (self.failures.total() > 0.0).then(|| self.failures.to_string());
+        let unsent = (unsent > 0.0).then(|| format!("{unsent} not sent in time"));
+        Vec::from_iter(reasons.into_iter().chain(unsent)).join(", ")
     }
 
     /// Whether no run of any length could keep up. A short one may not show that.
@@ -147,7 +139,7 @@ impl Point {
         if let Some(failure) = self.failure {
             Some(format!("its audit failed ({})", failure.words()))
         } else if self.turns_clients_away() {
-            Some(format!("{} of its clients bought nothing", percent(self.turned_away)))
+            Some(self.failure_words())
         } else if self.is_overloaded() {
             Some(format!("the load is {} of the physical limit", percent(self.utilisation)))
         } else if self.has_backlog {
@@ -165,7 +157,7 @@ impl Point {
     }
 
     pub fn cause(&self) -> Option<Cause> {
-        self.bottleneck.as_ref().map(|it| it.cause)
+        self.findings.first().map(|it| it.cause)
     }
 
     pub fn is_p99_a_lower_bound(&self) -> bool {
@@ -192,9 +184,22 @@ impl Point {
     /// The limit of the setup that these runs met, and what helps. Their figures then say nothing
     /// about the strategy.
     pub fn own_limit(&self) -> Option<String> {
-        let Bottleneck { cause, advice, .. } = self.bottleneck.as_ref()?;
+        let Finding { cause, advice, .. } = self.findings.first()?;
         let is_users = self.is_users_pool && *cause == Cause::Pool;
         (cause.is_setup_limit() && !is_users && !self.fails_on_any_setup())
             .then(|| format!("limited by {}. {}", cause.name(), advice.trim_end_matches('.')))
+    }
+}
+
+/// What only the generator of these runs knows.
+fn generator(runs: &[&Sample]) -> Generator {
+    let Sample { load, traffic, .. } = runs[0];
+    let lags = runs.iter().filter_map(|it| it.traffic.generator_lag);
+    let cpu_demands = Vec::from_iter(runs.iter().filter_map(|it| it.traffic.cpu_demand));
+    Generator {
+        rate: load.rate,
+        clients_max: load.rate.map(|_| traffic.clients_max.into()),
+        dropped: lags.map(|it| it.held_back as f64).sum(),
+        cpu_demand: Summary::of(&cpu_demands).map(|it| it.median),
     }
 }

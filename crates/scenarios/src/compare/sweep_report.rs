@@ -44,18 +44,18 @@ pub fn of(
             report::fifo_note(&each_once(&Vec::from_iter(cells.iter().map(|it| it.policy)))),
         ),
     );
+    let heaviest = &loads[loads.len() - 1];
+    part.tables.extend(heaviest.rate.map(|_| capacity::table(*axis, &ranking)));
     part.tables.push(table(*axis, all));
     let p99 = |it: &Point| (it.p99_ms, it.run_p99s_ms);
     part.pictures.push(chart("p99 latency, including work", "ms", *axis, all, p99));
     let throughput = |it: &Point| (it.throughput.median, it.throughput);
     part.pictures.push(chart("Throughput", "sold/s", *axis, all, throughput));
     time_report::add(&mut part, *axis, true, all, &ranking);
-    let heaviest = &loads[loads.len() - 1];
     if heaviest.rate.is_none() {
         let result = format!("This is the result with {}.", axis.words(heaviest));
         return (report::answer(&ranking).map(|it| format!("{it} {result}")), part);
     }
-    part.tables.insert(0, capacity::table(*axis, &ranking));
     holds_report::add(&mut part, sweep, samples, all);
     let mut sentences = vec![capacity::answer(*axis, &ranking)];
     let verdict = ranking.verdict().filter(|it| all.len() > 1 && it.first.highest().is_some());

@@ -1,5 +1,5 @@
 //! Where the time of a comparison went: its parts as a table and as stacked bars, and the
-//! bottleneck of each strategy.
+//! failures and findings of each strategy.
 
 use strum::VariantArray;
 
@@ -8,7 +8,7 @@ use super::{
     ranking::{Ranking, Series},
     sweep_point::Point,
     time_parts::{Sum, TimeParts},
-    wording::format_number,
+    wording::{format_number, percent},
 };
 use locklab_report::{
     Part, Picture, Table,
@@ -33,6 +33,7 @@ pub fn add(part: &mut Part, axis: Axis, is_sweep: bool, all: &[Series], ranking:
     let shown = if is_sweep { Vec::from_iter(all) } else { ranking.best() };
     // Without a sweep, all rows have the same value.
     let keys = if is_sweep { 3 } else { 2 };
+    part.tables.splice(..0, failures(axis, keys, &shown));
     part.tables.push(time_table(axis, keys, all));
     part.tables.extend(bottlenecks(axis, keys, &shown));
     let name = |series: &Series, point: &Point| match is_sweep && !axis.is_setting() {
@@ -85,13 +86,27 @@ fn time_table(axis: Axis, keys: usize, all: &[Series]) -> Table {
     }
 }
 
-/// The bottleneck of each series where it breaks, or else at its heaviest load.
+/// The points at which any purchase failed. It is the first table, because latency hides failures.
+fn failures(axis: Axis, keys: usize, shown: &[&Series]) -> Option<Table> {
+    let failed = points(shown.iter().copied()).filter(|(_, point)| point.turned_away > 0.0);
+    let rows = Vec::from_iter(failed.map(|(series, point)| {
+        [&series.keys(axis, point)[..keys], &[percent(point.turned_away), point.reasons()]].concat()
+    }));
+    let columns = [("turned-away", "failed"), ("reasons", "reasons")];
+    let columns = [&Series::key_columns(axis)[..keys], &columns].concat();
+    (!rows.is_empty()).then(|| Table::new("failures", "Failures", &columns, rows).with_keys(keys))
+}
+
+/// The findings of each series where it breaks, or else at its heaviest load.
 fn bottlenecks(axis: Axis, keys: usize, shown: &[&Series]) -> Option<Table> {
     let row = |series: &&Series| {
         let point = series.breaking_point().or(series.highest())?;
-        let found = point.bottleneck.as_ref().filter(|_| point.failure.is_none())?;
-        let cells = [found.cause.name().to_owned(), format!("{} {}", found.evidence, found.advice)];
-        Some([&series.keys(axis, point)[..keys], &cells].concat())
+        let (first, others) = point.findings.split_first().filter(|_| point.failure.is_none())?;
+        let mut advice = format!("{} {}", first.evidence, first.advice);
+        for other in others {
+            advice += &format!(" It is also limited by {}. {}", other.cause.name(), other.advice);
+        }
+        Some([&series.keys(axis, point)[..keys], &[first.cause.name().to_owned(), advice]].concat())
     };
     let rows = Vec::from_iter(shown.iter().filter_map(row));
     let columns = [("cause", "cause"), ("advice", "evidence and advice")];

@@ -12,6 +12,7 @@ use crate::http::{
     multi_process::{Fleet, LOCAL_SERVER, SCRAPE_TIMEOUT},
 };
 use locklab_shop::{
+    bottleneck::Totals,
     product::Product,
     shop::{Shop, recent_products::ListedProduct, recent_runs::RunTotal},
     strategy::StrategyId,
@@ -27,6 +28,9 @@ pub struct Activity {
     pub products: Vec<RecentProduct>,
     /// The most recent runs. A run is the purchases with the same settings.
     pub runs: Vec<RunTotal>,
+    /// Each strategy with the sums that `/bottleneck` uses. Their format may change.
+    #[schema(value_type = Vec<Vec<serde_json::Value>>)]
+    pub totals: Vec<(StrategyId, Totals)>,
     /// The locks that are never released.
     pub stuck_locks: Vec<LockReply>,
 }
@@ -61,6 +65,7 @@ impl Activity {
         Self {
             products: shop.list_products().into_iter().map(recent).collect(),
             runs: shop.list_runs(),
+            totals: shop.totals(),
             stuck_locks: shop.list_stuck_locks().iter().map(LockReply::from).collect(),
         }
     }

@@ -14,6 +14,7 @@ pub mod process_table;
 pub mod products;
 pub mod race;
 pub mod recommendation;
+mod run_text;
 pub mod strategies;
 
 use axum::{

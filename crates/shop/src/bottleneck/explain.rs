@@ -2,11 +2,12 @@
 
 use super::{
     cause::Cause,
+    change::{Change, Interface},
     run::{Run, ratio},
     totals::Totals,
 };
 use crate::{
-    reason::Reason,
+    reason::{Failures, Reason},
     strategy::{
         Exclusion, Expected,
         server::{Backend, Store},
@@ -18,79 +19,89 @@ use crate::{
 pub const CPU_ADVICE: &str = "That delay is Locklab's, and not the lock's. Raise `--servers`, give \
     Locklab more CPU, or lower the load.";
 
-/// Where the advice is followed, which decides how its options are spelled.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Interface {
-    /// Parameters of `/purchase`.
-    Http,
-    /// Variables of a k6 script.
-    K6,
-    /// Flags of `locklab compare`.
-    Compare,
-}
-
-impl Interface {
-    /// An option such as `base` or `retry=notify`, as code.
-    fn option(self, option: &str) -> String {
-        let (name, value) = option.split_at(option.find('=').unwrap_or(option.len()));
-        match self {
-            Self::Http => format!("`{option}`"),
-            Self::K6 => format!("`{}{value}`", name.to_uppercase()),
-            Self::Compare => format!("`--{option}`"),
-        }
-    }
-}
-
 fn millis(seconds: f64) -> String {
     let millis = seconds * 1e3;
     format!("{millis:.*} ms", usize::from(millis < 10.0))
 }
 
 fn percent(share: f64) -> String {
-    format!("{:.0}%", share * 100.0)
+    format!("{:.*}%", usize::from(share > 0.0 && share < 0.02), share * 100.0)
 }
 
 impl Run<'_> {
-    /// The measurements that show a cause, as sentences.
+    /// The measurements that show a cause, as sentences. The failures come first.
     pub(super) fn evidence(self, cause: Cause) -> String {
-        let Totals { time, blocked, gave_up, holds, .. } = self.totals;
-        let of_purchases = |count: f64| percent(ratio(count, self.totals.purchases));
-        let share = |time: f64| percent(ratio(time, self.totals.duration()));
-        let mean = |time: f64| millis(ratio(time, self.totals.purchases));
-        let for_lock = time[Part::Lock] + time[Part::Retry];
-        let has_given_up = self.obstacle().is_some();
-        let contention = match self.totals.gave_up_on_lock() {
-            count if has_given_up && count > 0.0 => {
-                format!(
-                    "{} of the purchases found the lock held, and gave up.",
-                    of_purchases(count)
-                )
-            }
-            _ => {
-                let queued = for_lock.max(time[Part::Pool] + blocked[Blocker::Row]);
-                format!("Waiting behind other purchases was {} of the latency.", share(queued))
-            }
+        let sentences = [self.failure_evidence(cause), self.time_evidence(cause)];
+        Vec::from_iter(sentences.into_iter().flatten()).join(" ")
+    }
+
+    fn failure_evidence(self, cause: Cause) -> Option<String> {
+        let is_own = |of: Cause| match cause {
+            Cause::ShortWait | Cause::RetryDelay | Cause::WastedAttempts => of == Cause::Lock,
+            Cause::Deadlocks => matches!(of, Cause::Deadlocks | Cause::Lock),
+            _ => of == cause,
         };
-        match cause {
-            Cause::Lock if *holds == 0.0 => format!("{contention} No hold ended meanwhile."),
-            Cause::Lock => format!(
-                "{contention} A hold took {} on average, of which {} was work.",
-                millis(self.service_time()),
-                millis(self.service_work())
+        let mut own = Failures::default();
+        for (reason, count) in self.totals.failures.ranked() {
+            own[reason] = if is_own(self.cause_of_failure(reason)) { count } else { 0.0 };
+        }
+        let share = percent(self.totals.mean(own.total()));
+        (own.total() > 0.0).then(|| format!("{share} of the requests failed ({own})."))
+    }
+
+    fn time_evidence(self, cause: Cause) -> Option<String> {
+        let totals = self.totals;
+        let Totals { time, blocked, holds, retries, .. } = totals;
+        let of_requests = |count: f64| percent(totals.mean(count));
+        let share = |time: f64| percent(ratio(time, totals.duration()));
+        let mean = |time: f64| millis(ratio(time, totals.purchases));
+        let for_lock = time[Part::Lock] + time[Part::Retry];
+        let hold = millis(self.service_time());
+        Some(match cause {
+            Cause::ExpiredLeases => format!(
+                "The TTL was {}, and the work took {}.",
+                millis(totals.mean(totals.ttl)),
+                millis(totals.mean(totals.delay))
+            ),
+            Cause::Deadlocks if totals.deadlocked == 0.0 => format!(
+                "{} of the carts locked their products out of order, and kept one lock while they \
+                 waited for the next.",
+                of_requests(totals.unsorted_carts)
+            ),
+            Cause::Deadlocks => format!(
+                "{} of the carts locked their products out of order, and {} lost their locks while \
+                 they waited for the next.",
+                of_requests(totals.unsorted_carts),
+                of_requests(totals.deadlocked)
+            ),
+            Cause::ShortWait | Cause::Lock if *holds == 0.0 => {
+                "No hold ended meanwhile.".to_owned()
+            }
+            Cause::ShortWait => format!(
+                "A purchase that found the lock held waited {} on average, and a hold took {hold}.",
+                millis(ratio(for_lock, totals.contended))
             ),
             Cause::RetryDelay => format!(
                 "Purchases slept for {} of the latency, and {} of their retries found the lock free.",
                 share(time[Part::Retry]),
                 percent(self.idle_share())
             ),
-            Cause::Conflicts => format!(
-                "{} of the attempts ended in a conflict, and {} of the purchases gave up.",
-                percent(ratio(self.totals.retries + gave_up[Reason::Conflict], self.attempts())),
-                of_purchases(gave_up[Reason::Conflict])
+            Cause::WastedAttempts => format!(
+                "Purchases made {:.1} attempts each, and {} of their retries found the lock free.",
+                ratio(self.attempts(), totals.purchases),
+                percent(self.idle_share())
             ),
-            Cause::Pool if gave_up[Reason::Pool] > 0.0 && has_given_up => format!(
-                "{} of the purchases got no connection, although few connections waited for a lock.",
-                of_purchases(gave_up[Reason::Pool])
+            Cause::Conflicts => format!(
+                "{} of the attempts ended in a conflict, and retries took {} of the latency.",
+                percent(ratio(retries + totals.failures[Reason::Conflict], self.attempts())),
+                share(self.waits()[Part::Retry])
+            ),
+            Cause::Lock => format!(
+                "{} of the purchases found the lock held, and waiting was {} of the latency. A hold \
+                 took {hold} on average, of which {} was work.",
+                percent(ratio(totals.contended, totals.purchases)),
+                share(for_lock.max(time[Part::Pool] + blocked[Blocker::Row])),
+                millis(self.service_work())
             ),
             Cause::Pool => format!(
                 "Purchases queued {} on average for a connection, although few connections waited \
@@ -110,21 +121,19 @@ impl Run<'_> {
                     share(backend)
                 )
             }
-            Cause::BackendErrors => format!(
-                "A backend failed {} of the purchases.",
-                of_purchases(gave_up[Reason::BackendError])
+            Cause::DeadHolder => format!(
+                "A holder crashed, and left its lock behind. Waiting for it was {} of the latency.",
+                share(blocked[Blocker::DeadHolder])
             ),
-            Cause::DeadHolder => {
-                format!("A holder crashed, and left its lock behind. {contention}")
-            }
             Cause::Cpu => self.cpu_evidence(),
             Cause::Generator => format!(
                 "Even without any queueing, this rate needs {} clients at once, and the generator \
                  had {}. That says nothing about the lock.",
                 self.clients_needed().unwrap_or_default(),
-                self.load.clients_max.unwrap_or_default()
+                self.generator.clients_max.unwrap_or_default()
             ),
-        }
+            Cause::BackendErrors | Cause::Rejections | Cause::Failures => return None,
+        })
     }
 
     fn cpu_evidence(self) -> String {
@@ -137,38 +146,55 @@ impl Run<'_> {
             let lag_share = percent(ratio(self.service_lag(), self.service_time()));
             evidence += &format!(" Its event loop lag was about {lag_share} of each hold.");
         }
-        if let Some(demand) = self.load.cpu_demand {
+        if let Some(demand) = self.generator.cpu_demand {
             evidence += &format!(" The rate needs {} of the cores.", percent(demand));
-        } else if let Some(share) = self.load.cpu_share {
-            evidence += &format!(" The cores were {} busy.", percent(share));
         }
         evidence
     }
 
-    /// What helps against a cause, as sentences.
-    pub(super) fn advice(self, cause: Cause, interface: Interface) -> String {
+    /// What helps against a cause, as sentences. They begin with its change, if it has one.
+    pub(super) fn advice(
+        self,
+        cause: Cause,
+        change: Option<&Change>,
+        interface: Interface,
+    ) -> String {
+        let explanation = self.explanation(cause, change, interface);
+        match change {
+            Some(change) => format!("Use {}. {explanation}", change.spelled(interface)),
+            None => explanation,
+        }
+    }
+
+    fn explanation(self, cause: Cause, change: Option<&Change>, interface: Interface) -> String {
         let option = |option: &str| interface.option(option);
-        let atomic = option(match self.strategy.store {
-            Store::Redis => "lock=atomic",
-            Store::Postgres => "lock=postgres-atomic",
-            Store::MySql => "lock=mysql-atomic",
-        });
+        let atomic = option(&format!("lock={}", self.atomic_strategy()));
         match cause {
-            Cause::Lock => self.lock_advice(interface, &atomic),
-            Cause::RetryDelay if self.totals.gave_up_on_lock() > 0.0 => format!(
-                "Use {}, which wakes a waiter at each release. A shorter {} also needs more retries.",
-                option("retry=notify"),
-                option("base")
+            Cause::ExpiredLeases => {
+                "A lease must outlast the work, its round trips and any pause.".to_owned()
+            }
+            Cause::Deadlocks => {
+                "Clients that all take their locks in the same order cannot deadlock.".to_owned()
+            }
+            Cause::ShortWait => {
+                "Purchases then wait for their turn instead of giving up.".to_owned()
+            }
+            Cause::RetryDelay | Cause::WastedAttempts => {
+                "Each release then wakes one waiter, so that none has to poll.".to_owned()
+            }
+            Cause::Conflicts if change.is_some_and(Change::keeps_strategy) => format!(
+                "A retry then follows soon after its rival's write. {atomic} never conflicts."
             ),
-            Cause::RetryDelay => format!(
-                "Use {}, which wakes a waiter at each release, or lower {} and {}.",
-                option("retry=notify"),
-                option("base"),
-                option("cap")
-            ),
-            Cause::Conflicts => format!(
-                "Use {atomic}, which never conflicts, or spread the load over more products."
-            ),
+            Cause::Conflicts => "An atomic update never conflicts, but does its work after the \
+                                 sale. Otherwise, spread the load over more products."
+                .to_owned(),
+            Cause::Lock => self.lock_advice(),
+            Cause::Rejections => {
+                "Use fewer clients, or raise the limit that the error names, such \
+                                  as `--max-in-flight`."
+                    .to_owned()
+            }
+            Cause::Failures => "Read the error in the failed responses.".to_owned(),
             Cause::Pool => match self.pool_flag() {
                 Some(flag) => format!("Raise `{flag}`."),
                 None => format!("Lower the load, or use {atomic}, which shares one connection."),
@@ -204,7 +230,7 @@ impl Run<'_> {
             Cause::Generator => {
                 // A margin for the queueing that the full rate will cause.
                 let needed = self.clients_needed().unwrap_or_default();
-                let clients = 2.0 * needed.max(self.load.clients_max.unwrap_or_default());
+                let clients = 2.0 * needed.max(self.generator.clients_max.unwrap_or_default());
                 match interface {
                     Interface::Http => format!("Use {clients} clients."),
                     Interface::K6 => format!("Rerun with `VUS={clients}`."),
@@ -214,27 +240,22 @@ impl Run<'_> {
         }
     }
 
-    fn lock_advice(self, interface: Interface, atomic: &str) -> String {
-        let Totals { time, holds, retries, .. } = self.totals;
+    fn lock_advice(self) -> String {
+        let Totals { time, holds, hold_time, .. } = self.totals;
         if *holds == 0.0 {
             return "Find the holder on Locklab's page `/locks`.".to_owned();
         }
-        let shorten = match self.service_work() >= self.service_time() / 2.0 {
-            true => "Shorten the critical section",
-            false => "Move the backend closer",
+        let shorten = if time[Part::Fault] >= hold_time / 2.0 {
+            "remove the injected pause, which is most of each hold"
+        } else if self.service_work() >= self.service_time() / 2.0 {
+            "shorten the critical section"
+        } else {
+            "move the backend closer"
         };
-        let more_capacity = format!(
-            "{shorten}, spread the load over more products, or use {atomic}, which holds no lock \
-             during the work."
-        );
-        let gave_up_at_once =
-            self.strategy.has_lock() && *retries == 0.0 && time[Part::Lock] == 0.0;
-        // Waiting only lengthens the queue of a lock that cannot serve the rate.
-        if gave_up_at_once && self.lock_demand().is_none_or(|demand| demand < 1.0) {
-            let notify = interface.option("retry=notify");
-            return format!("With {notify}, clients wait instead of giving up. {more_capacity}");
-        }
-        more_capacity
+        format!(
+            "An atomic update holds no lock, but does its work after the sale. To keep the lock, \
+             {shorten}, or spread the load over more products."
+        )
     }
 
     /// The flag of the pool that the strategy uses. Redis transactions have a pool without one.

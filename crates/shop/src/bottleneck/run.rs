@@ -9,34 +9,30 @@ use crate::{
     strategy::Exclusion,
     time::{Blocker, Part},
 };
+use locklab_locks::wait::RetryPolicy;
 
-/// What only the load generator knows.
+/// A lock that this share of the purchases find held is saturated.
+const SATURATED_SHARE: f64 = 0.9;
+
+/// What only the load generator knows. It can add a finding about the generator, or about the machine
+/// that the generator shares with the purchases.
 #[derive(Debug, Clone, Default)]
-pub struct Load {
-    /// Whether the run met its targets. `None` without any, and for clients that buy in a loop,
-    /// because those always reach a limit.
-    pub met_target: Option<bool>,
+pub struct Generator {
     /// The purchases per second that were offered, if clients arrived independently.
     pub rate: Option<f64>,
-    /// How many products shared the load.
-    pub products: Option<f64>,
     /// How many purchases the generator could have in flight.
     pub clients_max: Option<f64>,
     /// The arrivals that it dropped at that limit.
     pub dropped: f64,
-    /// The share of all cores that was in use, if the generator shares the machine.
-    pub cpu_share: Option<f64>,
     /// The share of all cores that the rate would need without retries, from the measured CPU time.
     pub cpu_demand: Option<f64>,
-    /// How many processes served the purchases.
-    pub processes: Option<f64>,
 }
 
 #[derive(Clone, Copy)]
 pub(super) struct Run<'a> {
     pub(super) strategy: &'a Definition,
     pub(super) totals: &'a Totals,
-    pub(super) load: &'a Load,
+    pub(super) generator: &'a Generator,
 }
 
 /// A quotient that is 0 if nothing was counted.
@@ -59,10 +55,10 @@ impl Run<'_> {
 
     /// How many holds there were. Without any, how many attempts reached the backend.
     fn services(self) -> f64 {
-        let Totals { holds, gave_up, .. } = self.totals;
+        let Totals { holds, failures, .. } = self.totals;
         match *holds > 0.0 {
             true => *holds,
-            false => self.attempts() - gave_up[Reason::Pool] - gave_up[Reason::Rejected],
+            false => self.attempts() - failures[Reason::Pool],
         }
     }
 
@@ -91,7 +87,7 @@ impl Run<'_> {
     }
 
     /// The time of all purchases, by what they waited for. Three kinds of time move to their cause:
-    /// lag within round trips, waits behind a slow backend, and attempts that a conflict has wasted.
+    /// lag within round trips, waits behind a slow backend, and attempts that were wasted.
     pub(super) fn waits(self) -> EnumMap<Part, f64> {
         let Totals { purchases, retries, blocked, mut time, .. } = *self.totals;
         let round_trips = f64::from(self.strategy.round_trips) * purchases;
@@ -104,20 +100,66 @@ impl Run<'_> {
                 time[part] -= wasted;
                 time[Part::Retry] += wasted;
             }
+        } else if self.strategy.has_lock() {
+            // An attempt that finds the lock held is one round trip.
+            let wasted = time[Part::Backend] * ratio(retries, retries + round_trips);
+            time[Part::Backend] -= wasted;
+            time[Part::Retry] += wasted;
         }
         time
     }
 
-    /// For what share of the time a product's lock would have to be held, to serve every arrival.
-    pub(super) fn lock_demand(self) -> Option<f64> {
-        let rate_per_product = self.load.rate? / self.load.products?;
-        let hold = self.service_time() - self.service_lag();
-        (self.totals.holds > 0.0).then_some(rate_per_product * hold)
+    /// The retry policy of most requests.
+    pub(super) fn policy(self) -> RetryPolicy {
+        let most = self.totals.policies.iter().max_by(|one, other| one.1.total_cmp(other.1));
+        most.map(|(policy, _)| policy).unwrap_or_default()
+    }
+
+    pub(super) fn polls(self) -> bool {
+        !matches!(self.policy(), RetryPolicy::None | RetryPolicy::Notify | RetryPolicy::Fifo)
+    }
+
+    pub(super) fn has_unsorted_carts(self) -> bool {
+        self.totals.is_common(self.totals.unsorted_carts)
+    }
+
+    /// How many purchases failed because another one was ahead of them.
+    pub(super) fn losers(self) -> f64 {
+        let failures = &self.totals.failures;
+        failures[Reason::LockBusy] + failures[Reason::QueueFull] + failures[Reason::Conflict]
+    }
+
+    pub(super) fn gives_up(self) -> bool {
+        self.totals.is_common(self.losers())
+    }
+
+    /// Whether purchases give up although they have hardly waited for one hold.
+    pub(super) fn gives_up_early(self) -> bool {
+        let Totals { time, contended, .. } = self.totals;
+        self.gives_up()
+            && ratio(time[Part::Lock] + time[Part::Retry], *contended) < self.service_time()
+    }
+
+    /// A delay below the hold time leaves the lock idle only briefly.
+    pub(super) fn sleeps_long(self) -> bool {
+        ratio(self.totals.time[Part::Retry], self.totals.retries) > self.service_time()
+    }
+
+    /// Random arrivals find a lock held as often as it is held, whatever their retry policy.
+    pub(super) fn is_saturated(self) -> bool {
+        ratio(self.totals.contended, self.totals.purchases) >= SATURATED_SHARE
+    }
+
+    /// Whether another way to wait and retry removes most of what contention costs.
+    pub(super) fn is_retrying_enough(self) -> bool {
+        // Purchases that no longer outlast their leases would queue for longer.
+        let is_delay = self.sleeps_long() && !self.totals.is_common(self.totals.expired);
+        self.gives_up_early() || !self.is_saturated() && (self.gives_up() || is_delay)
     }
 
     /// For what share of the time a wanted lock was free. A retry after a delay samples that.
     pub(super) fn idle_share(self) -> f64 {
-        let granted = self.totals.contended - self.totals.gave_up_on_lock();
+        let granted = self.totals.contended - self.totals.failures[Reason::LockBusy];
         ratio(granted, self.totals.retries).min(1.0)
     }
 
@@ -139,7 +181,8 @@ impl Run<'_> {
         let unqueued = waits[Part::Backend] + waits[Part::Work] + waits[Part::Fault];
         let row_wait =
             if self.strategy.has_waiters() { 0.0 } else { self.totals.blocked[Blocker::Row] };
-        let mean = self.load.rate? * ratio((unqueued - row_wait).max(0.0), self.totals.purchases);
+        let mean =
+            self.generator.rate? * ratio((unqueued - row_wait).max(0.0), self.totals.purchases);
         // Random arrivals come in bursts.
         Some((mean + 3.0 * mean.sqrt()).ceil())
     }

@@ -62,6 +62,7 @@ impl<'a> Attempts<'a> {
         self.rollback = None;
         match result {
             Err(rollback @ Failure::Backend { error: BackendError::Undone { .. }, .. }) => {
+                self.receipt.has_deadlocked |= rollback.is_deadlock();
                 self.rollback = Some(rollback);
                 Ok(None)
             }

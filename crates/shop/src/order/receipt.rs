@@ -44,6 +44,8 @@ pub struct Receipt {
     pub sales: Vec<Sold>,
     /// Whether this is the result of an earlier order with the same idempotency key.
     pub repeated: bool,
+    /// Whether Locklab turned the order away before its purchase began.
+    pub is_shed: bool,
     /// The nodes' votes in the last attempt, if several nodes grant the lock together.
     pub votes: Option<Votes>,
     /// Why the order was executed without its lock, if it was.
@@ -70,6 +72,8 @@ pub struct Receipt {
     pub blocked: EnumMap<Blocker, Duration>,
     /// Why it failed. `None` if it bought or found too little stock, and for a replay.
     pub reason: Option<Reason>,
+    /// Whether a database rolled any attempt back to end a deadlock.
+    pub has_deadlocked: bool,
     /// Where it was first noticed that a lease had outlived its deadline, if one had.
     pub violation: Option<Violation>,
     /// Why the order failed, if its outcome is a failure.
@@ -193,6 +197,10 @@ impl Failure {
         }
     }
 
+    pub(crate) fn is_deadlock(&self) -> bool {
+        matches!(self, Self::Backend { error, .. } if error.is_deadlock())
+    }
+
     /// Whether the request was rejected, as with a 4xx status, and so never became a purchase.
     pub(crate) fn is_rejection(&self) -> bool {
         matches!(
@@ -227,10 +235,26 @@ impl Receipt {
         Self { lines: vec![ItemResult::default(); items], ..Self::default() }
     }
 
+    /// The receipt of an order that Locklab turned away before its purchase began.
+    pub(crate) fn shed() -> Self {
+        Self { is_shed: true, reason: Some(Reason::Rejected), ..Self::default() }
+    }
+
+    /// Whether the order was neither rejected nor a replay.
+    pub(crate) fn is_new_purchase(&self) -> bool {
+        !self.repeated && !self.is_shed && !self.failure.as_ref().is_some_and(Failure::is_rejection)
+    }
+
     /// Forgets locks under which nothing was written. The time that they were held was a wait.
     pub(crate) fn start_over(&mut self) {
-        let Self { retries, wait, hold, violation, .. } = *self;
-        *self = Self { retries, wait: wait + hold, violation, ..Self::blank(self.lines.len()) };
+        let Self { retries, wait, hold, violation, has_deadlocked, .. } = *self;
+        *self = Self {
+            retries,
+            wait: wait + hold,
+            violation,
+            has_deadlocked,
+            ..Self::blank(self.lines.len())
+        };
     }
 
     /// What happened to the only item. Empty for a cart, whose items have a line each.

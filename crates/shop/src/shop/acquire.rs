@@ -72,6 +72,8 @@ impl LockedPurchase<'_> {
                 self.receipt.failure,
                 Some(Failure::Backend { step: Step::Acquire, error: BackendError::Undone { .. } })
             );
+            self.receipt.has_deadlocked |=
+                self.receipt.failure.as_ref().is_some_and(Failure::is_deadlock);
             if self.receipt.failure.is_some() && !is_rolled_back {
                 self.release_all(held).await;
                 return None;

@@ -74,10 +74,14 @@ impl Shop {
             Ok((key, None)) => {
                 order.key = Some(key);
                 // One deadline covers the wait for the original, and that for the lock.
-                order.patience.wait = order.patience.wait.saturating_sub(started.elapsed());
+                let wait = order.patience.wait;
+                order.patience.wait = wait.saturating_sub(started.elapsed());
                 let observer = self.observer(order);
                 let receipt = self.sell(order, &observer).await;
                 is_contended = observer.is_contended();
+                drop(observer);
+                // The run of a purchase goes by the parameters that the client sent.
+                order.patience.wait = wait;
                 receipt
             }
             Ok((key, Some(result))) => {

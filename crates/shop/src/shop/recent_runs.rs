@@ -8,18 +8,21 @@ use utoipa::ToSchema;
 
 use super::Shop;
 use crate::{
+    bottleneck::Totals,
+    measure::latencies::Latencies,
     mistake::Mistake,
     order::{Order, receipt::Receipt},
     outcome::Outcome,
+    product::Product,
     run_id::RunId,
     stock::ledger::Sold,
-    strategy::StrategyId,
+    strategy::{StrategyId, StrategyMap},
 };
-use locklab_locks::wait::RetryPolicy;
+use locklab_locks::wait::{RetryOptions, RetryPolicy};
 
 /// How many runs are kept. A new one replaces the one that has been idle for longest.
 const RUNS_MAX: usize = 64;
-/// A run without an ID ends if it is idle for longer than this.
+/// A run without an ID ends if it has no request in flight for longer than this.
 pub const RUN_GAP: Duration = Duration::from_millis(3_500);
 
 /// What the purchases of a run have in common.
@@ -37,6 +40,47 @@ pub struct RunSettings {
     /// How the purchases misused their lock; null if they did not.
     #[schema(value_type = Option<String>)]
     pub mistake: Option<Mistake>,
+    /// The other parameters. Their format may change.
+    #[schema(value_type = Object)]
+    pub parameters: RunParameters,
+}
+
+impl RunSettings {
+    #[must_use]
+    pub fn of(order: &Order) -> Self {
+        let Order { delay, ttl, extensions, is_order_given, ref patience, .. } = *order;
+        let RetryOptions { policy, base, cap, max_retries, wait, .. } = *patience;
+        Self {
+            run_id: order.run_id.clone(),
+            lock: order.strategy,
+            retry: order.strategy.definition().uses_retry_policy().then_some(policy),
+            mistake: order.mistake,
+            parameters: RunParameters {
+                delay,
+                ttl,
+                base,
+                cap,
+                wait_ms: wait.as_micros().div_ceil(1_000) as u64,
+                max_retries,
+                extensions,
+                is_order_given,
+            },
+        }
+    }
+}
+
+/// The parameters of `/purchase` that shape a run. A change of any of them begins another run.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RunParameters {
+    pub delay: Duration,
+    pub ttl: Duration,
+    pub base: Duration,
+    pub cap: Duration,
+    /// Rounded up, because a generator may subtract its own lateness.
+    pub wait_ms: u64,
+    pub max_retries: u32,
+    pub extensions: u32,
+    pub is_order_given: bool,
 }
 
 /// The sums over a run's purchases that have ended.
@@ -104,6 +148,26 @@ pub struct RunTotal {
     pub settings: RunSettings,
     /// The sums since its first purchase.
     pub counts: RunCounts,
+    /// The first product of its first purchase.
+    #[schema(value_type = String)]
+    pub product_id: Product,
+    /// Whether a purchase left or found a product without stock.
+    pub is_sold_out: bool,
+    /// The time since its first request arrived, in milliseconds.
+    pub age_ms: u64,
+    /// What its findings are made from. The format may change.
+    #[schema(value_type = Object)]
+    pub totals: Totals,
+    /// A histogram of the durations of its purchases. The format may change.
+    #[schema(value_type = Vec<i64>)]
+    pub latencies: Latencies,
+}
+
+struct Entry {
+    run: RunTotal,
+    /// When its first request arrived, and when its latest one ended.
+    began: Instant,
+    ended: Instant,
 }
 
 #[derive(Default)]
@@ -111,53 +175,97 @@ pub(super) struct RecentRuns(Mutex<Table>);
 
 #[derive(Default)]
 struct Table {
-    purchases: u64,
-    /// In the order of their first purchases, each with the end of its latest.
-    runs: Vec<(RunTotal, Option<Instant>)>,
+    requests: u64,
+    /// In the order in which their first requests ended.
+    entries: Vec<Entry>,
+    /// The sums of the runs that were replaced.
+    evicted: StrategyMap<Totals>,
 }
 
 impl RecentRuns {
-    /// Adds a purchase that has ended. Returns whether it begins a run.
+    /// Adds a request that has ended. Returns whether it begins a run.
     pub(super) fn note(&self, order: &Order, receipt: &Receipt) -> bool {
-        let settings = RunSettings {
-            run_id: order.run_id.clone(),
-            lock: order.strategy,
-            retry: order.strategy.definition().uses_retry_policy().then_some(order.patience.policy),
-            mistake: order.mistake,
+        let settings = RunSettings::of(order);
+        let arrived = order.arrived.unwrap_or_else(|| Instant::now() - receipt.duration);
+        let ended = arrived + receipt.duration;
+        let table = &mut *self.0.lock();
+        table.requests += 1;
+        let latest = table.entries.iter().rposition(|entry| entry.run.settings == settings);
+        let continues = |index: &usize| {
+            settings.run_id.is_some() || arrived <= table.entries[*index].ended + RUN_GAP
         };
-        let counts = RunCounts::of(order, receipt);
-        let Table { purchases, runs } = &mut *self.0.lock();
-        *purchases += 1;
-        let ended = order.arrived.map(|arrived| arrived + receipt.duration);
-        if let Some((run, idle_since)) = runs.iter_mut().rfind(|(run, _)| run.settings == settings)
+        let index = latest.filter(continues).unwrap_or_else(|| table.begin(order, settings, ended));
+        let entry = &mut table.entries[index];
+        entry.began = entry.began.min(arrived);
+        entry.ended = entry.ended.max(ended);
+        let run = &mut entry.run;
+        run.latest = table.requests;
+        run.totals.record(order, receipt);
+        if receipt.is_new_purchase() {
+            run.counts = run.counts.combine(RunCounts::of(order, receipt), u64::saturating_add);
+            run.latencies.record(receipt.duration);
+            run.is_sold_out |=
+                receipt.lines.iter().any(|it| it.stock_after.is_some_and(|it| it <= 0));
+        }
+        run.first == run.latest
+    }
+}
+
+impl Table {
+    /// Adds a run without requests, and returns its index.
+    fn begin(&mut self, order: &Order, settings: RunSettings, now: Instant) -> usize {
+        if self.entries.len() == RUNS_MAX
+            && let Some(oldest) = (0..RUNS_MAX).min_by_key(|index| self.entries[*index].run.latest)
         {
-            let idle = order.arrived.zip(*idle_since).map(|(arrived, since)| arrived - since);
-            *idle_since = ended.max(*idle_since);
-            run.latest = *purchases;
-            run.counts = run.counts.combine(counts, u64::saturating_add);
-            return settings.run_id.is_none() && idle > Some(RUN_GAP);
+            let RunTotal { settings, totals, .. } = self.entries.remove(oldest).run;
+            self.evicted[settings.lock].add(&totals, 1.0);
         }
-        if runs.len() == RUNS_MAX {
-            let oldest = runs.iter().map(|(run, _)| run.latest).min();
-            runs.retain(|(run, _)| Some(run.latest) != oldest);
+        let run = RunTotal {
+            first: self.requests,
+            latest: self.requests,
+            settings,
+            counts: RunCounts::default(),
+            product_id: order.items[0].product.clone(),
+            is_sold_out: false,
+            age_ms: 0,
+            totals: Totals::default(),
+            latencies: Latencies::default(),
+        };
+        self.entries.push(Entry { run, began: now, ended: now });
+        self.entries.len() - 1
+    }
+
+    fn totals(&self) -> StrategyMap<Totals> {
+        let mut totals = self.evicted.clone();
+        for Entry { run, .. } in &self.entries {
+            totals[run.settings.lock].add(&run.totals, 1.0);
         }
-        runs.push((RunTotal { first: *purchases, latest: *purchases, settings, counts }, ended));
-        true
+        totals
     }
 }
 
 impl Shop {
-    /// The runs that this process has served most recently, in the order in which they began.
+    /// The runs that this process has served most recently.
     #[must_use]
     pub fn list_runs(&self) -> Vec<RunTotal> {
-        self.recent_runs.0.lock().runs.iter().map(|(run, _)| run.clone()).collect()
+        let aged = |Entry { run, began, .. }: &Entry| RunTotal {
+            age_ms: began.elapsed().as_millis() as u64,
+            ..run.clone()
+        };
+        self.recent_runs.0.lock().entries.iter().map(aged).collect()
+    }
+
+    /// The sums of all runs since this process started, for each strategy that has had any.
+    #[must_use]
+    pub fn totals(&self) -> Vec<(StrategyId, Totals)> {
+        let totals = self.recent_runs.0.lock().totals();
+        totals.into_entries().filter(|(_, totals)| totals.requests > 0.0).collect()
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::product::Product;
 
     #[test]
     fn a_new_id_begins_a_run_and_so_does_a_pause_without_an_id() {
@@ -184,7 +292,18 @@ mod tests {
             note("active");
             note(&number.to_string());
         }
-        let runs = &recent.0.lock().runs;
-        assert_eq!((runs.len(), runs[0].0.counts.purchases), (RUNS_MAX, 2 * RUNS_MAX as u64));
+        let table = recent.0.lock();
+        let runs = &table.entries;
+        assert_eq!((runs.len(), runs[0].run.counts.purchases), (RUNS_MAX, 2 * RUNS_MAX as u64));
+        assert_eq!(table.totals()[StrategyId::Safe].requests, 4.0 * RUNS_MAX as f64);
+    }
+
+    #[test]
+    fn a_changed_parameter_begins_a_run() {
+        let recent = RecentRuns::default();
+        let mut order = Order::of(StrategyId::Safe, Product::default());
+        assert_eq!([(); 2].map(|()| recent.note(&order, &Receipt::default())), [true, false]);
+        order.patience.base /= 2;
+        assert!(recent.note(&order, &Receipt::default()));
     }
 }

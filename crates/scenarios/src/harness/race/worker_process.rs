@@ -81,11 +81,11 @@ pub struct Purchases {
 }
 
 impl Purchases {
-    pub fn push(&mut self, entry: RunEntry, receipt: &Receipt) {
+    pub fn push(&mut self, entry: RunEntry, order: &Order, receipt: &Receipt) {
         self.entries.push(entry);
         self.contended += usize::from(receipt.contended == Some(true));
         self.times.push(receipt.time);
-        self.totals.record(receipt);
+        self.totals.record(order, receipt);
     }
 
     pub fn add(&mut self, other: Self) {
@@ -193,7 +193,7 @@ pub async fn buy(
         let began_ns = clock::now_ns();
         let receipt = shop.purchase(&order).await;
         let entry = RunEntry::new(buyer, &order, &receipt, began_ns, clock::now_ns());
-        purchases.push(entry, &receipt);
+        purchases.push(entry, &order, &receipt);
         if Instant::now() >= deadline || receipt.outcome == Outcome::SoldOut {
             return purchases;
         }

@@ -17,20 +17,23 @@ use crate::http::{
         live_data::{
             View,
             alert_rules::{Alert, Severity, firing_alerts},
-            bottlenecks,
+            runs::Run,
             time_series::TimeSeriesStore,
         },
+        run_text,
     },
 };
 use locklab_locks::clients::status::ServerStatus;
 use locklab_report::{counted, html::prose};
-use locklab_shop::{backends::Backends, registry::Definition, strategy::StrategyId};
+use locklab_shop::{
+    backends::Backends, bottleneck::Finding, registry::Definition, strategy::StrategyId,
+};
 
 /// Pages warn of a backend that uses more than this fraction of its capacity.
 const FULLNESS_THRESHOLD: f64 = 0.8;
 
 /// The alerts that this page evaluates, and their conditions.
-const CHECKS: [(&str, &str); 12] = [
+const CHECKS: [(&str, &str); 13] = [
     ("Oversold", "a supposedly safe strategy oversells"),
     ("LostUpdates", "a supposedly safe strategy overwrites a sale"),
     ("TtlViolations", "a lease ends before its release"),
@@ -39,6 +42,7 @@ const CHECKS: [(&str, &str); 12] = [
     ("HoldNearTtl", "locks are held for most of their TTL"),
     ("HighContention", "over 90% of purchases find the lock held, or queue for it"),
     ("LockWaitHigh", "the p99 wait for a lock exceeds 1 s"),
+    ("PoolSaturated", "purchases wait over 1 s, mostly for a connection"),
     ("LocklabSaturated", "Locklab has more work than CPU"),
     ("RequestsShed", "Locklab rejects requests to limit its load"),
     ("BackendDown", "a backend is unavailable"),
@@ -112,7 +116,7 @@ fn is_oversell(alert: &Alert) -> bool {
 
 /// The banner of the Live page. It has every oversell, which add up to `oversold` units, and any
 /// unrelated critical alert. Without an oversell, it has the most serious alert.
-pub fn summary(problems: &[Alert], oversold: u64) -> Html {
+pub fn summary(problems: &[Alert], oversold: u64, series_store: &TimeSeriesStore) -> Html {
     let oversells = Vec::from_iter(problems.iter().filter(|it| is_oversell(it)));
     // These accompany an oversell, and have tiles of their own.
     let is_related =
@@ -143,6 +147,8 @@ pub fn summary(problems: &[Alert], oversold: u64) -> Html {
                     strong { (count) } " " span { (sentence(worst)) }
                     a href="/problems" { "Details" }
                 }
+            } @else if let Some(failing) = failing_run(series_store) {
+                (failing)
             } @else {
                 p.status.right {
                     strong { "No problems" } " "
@@ -153,11 +159,28 @@ pub fn summary(problems: &[Alert], oversold: u64) -> Html {
     }
 }
 
+/// The banner for a run that loses sales. Most failures raise no alert.
+fn failing_run(series_store: &TimeSeriesStore) -> Option<Html> {
+    let run = series_store.current_runs().into_iter().find(|run| run.is_losing_sales())?;
+    let failures = run_text::failures(run, |backend| series_store.is_down(backend))?;
+    Some(html! {
+        p.status.not-passed {
+            strong { "Failures in run " (run.marker) } " "
+            span { "Of " (counted(run.totals.requests as u64, "request", "requests")) ", " (failures) ". " }
+            a href="/problems#bottlenecks" { "What helps" }
+        }
+    })
+}
+
 pub fn list(problems: &[Alert], series_store: &TimeSeriesStore) -> Html {
-    let bottlenecks = bottlenecks::current(series_store);
+    let runs = series_store.current_runs().into_iter();
+    let findings = runs.flat_map(|run| run.findings().into_iter().map(move |it| (run, it)));
+    let findings = Vec::from_iter(findings);
     html! {
         div #problems {
-            @if unexpected(problems).next().is_none() {
+            @if let Some(failing) = failing_run(series_store) {
+                (failing)
+            } @else if unexpected(problems).next().is_none() {
                 p.status.right {
                     strong { (all_clear(problems)) } " " span { "Every check below passes." }
                 }
@@ -165,9 +188,9 @@ pub fn list(problems: &[Alert], series_store: &TimeSeriesStore) -> Html {
             @if !problems.is_empty() {
                 ul.problems { @for problem in problems { (item(problem)) } }
             }
-            @if !bottlenecks.is_empty() {
+            @if !findings.is_empty() {
                 h2 { "Bottlenecks" }
-                ul.problems #bottlenecks { @for it in &bottlenecks { (bottleneck_item(it)) } }
+                ul.problems #bottlenecks { @for (run, it) in &findings { (finding_item(run, it)) } }
             }
             h2 { "Checks" }
             div.checklist {
@@ -220,12 +243,12 @@ fn item(firing: &Alert) -> Html {
     }
 }
 
-fn bottleneck_item(limited: &bottlenecks::Limited) -> Html {
+fn finding_item(run: &Run, finding: &Finding) -> Html {
     html! {
         li.panel {
-            span.pill.seen { "Measured" } " " strong { (prose(&limited.headline())) }
+            span.pill.seen { "Measured" } " " strong { (prose(&run_text::headline(run, finding))) }
             p {
-                (prose(&limited.explanation())) " "
+                (prose(&finding.evidence)) " " (prose(&finding.advice)) " "
                 a href="/docs/bottlenecks.md" { "How causes are named" }
             }
         }
@@ -299,7 +322,7 @@ mod tests {
             fix: "",
             severity: Severity::Critical,
         });
-        let banner = summary(&alerts, 1).into_string();
+        let banner = summary(&alerts, 1, &TimeSeriesStore::default()).into_string();
         assert_eq!(alerts.map(|it| banner.contains(it.alert)), [true, false, true], "{banner}");
     }
 
@@ -310,7 +333,12 @@ mod tests {
         {
             let alerts = [Alert { alert: "Oversold", what: String::new(), fix: "", severity }];
             assert_eq!(item(&alerts[0]).into_string().contains("Expected"), is_intended);
-            assert_eq!(summary(&alerts, 1).into_string().contains("As intended"), is_intended);
+            assert_eq!(
+                summary(&alerts, 1, &TimeSeriesStore::default())
+                    .into_string()
+                    .contains("As intended"),
+                is_intended
+            );
             assert_eq!(badge(&alerts).count, 0);
         }
     }

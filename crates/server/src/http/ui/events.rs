@@ -140,8 +140,8 @@ async fn update_live_pages(app: &Arc<App>) {
             let (problems, series_store) = {
                 let mut series_store = app.live.series_store.lock();
                 series_store.add(at, reading, others);
-                series_store.add_activity(served);
                 series_store.mark_raced(raced);
+                series_store.add_activity(served);
                 // Render from a copy, so that the mutex is not held meanwhile.
                 (
                     ui::alerts::active(&app.backends, &series_store),

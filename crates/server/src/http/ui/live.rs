@@ -2,7 +2,6 @@
 
 mod charts;
 mod event_list;
-mod runs;
 mod time_axis;
 
 use std::sync::Arc;
@@ -21,10 +20,9 @@ use crate::http::{
         live_data::{
             View,
             alert_rules::{Alert, SCHEDULER_WAIT_THRESHOLD, SHORT_WINDOW, Severity, firing_alerts},
-            bottlenecks,
             time_series::{SPAN, TimeSeriesStore},
         },
-        process_table,
+        process_table, run_text,
     },
 };
 use locklab_api::{
@@ -110,7 +108,7 @@ pub async fn clear_live(
 /// The changing parts of the page, between their static headings.
 fn render_page(series_store: &TimeSeriesStore, fleet: &Fleet, problems: &[Alert]) -> Html {
     html! {
-        (alerts::summary(problems, total(series_store).oversold as u64))
+        (alerts::summary(problems, total(series_store).oversold as u64, series_store))
         (now(series_store))
         div.charts {
             @for (index, (chart, drawing)) in charts::draw(series_store).into_iter().enumerate() {
@@ -142,7 +140,7 @@ fn events(series_store: &TimeSeriesStore) -> Html {
 /// The changing parts of the page, which subscribers receive every second.
 pub fn parts(series_store: &TimeSeriesStore, fleet: &Fleet, problems: &[Alert]) -> Html {
     html! {
-        (alerts::summary(problems, total(series_store).oversold as u64))
+        (alerts::summary(problems, total(series_store).oversold as u64, series_store))
         (now(series_store))
         (bottlenecks(series_store))
         @for (chart, drawing) in charts::draw(series_store) {
@@ -224,11 +222,14 @@ fn now(series_store: &TimeSeriesStore) -> Html {
 fn bottlenecks(series_store: &TimeSeriesStore) -> Html {
     html! {
         div #live-bottlenecks {
-            @for limited in bottlenecks::current(series_store) {
-                p {
-                    strong { (prose(&limited.headline())) "." } " "
-                    (prose(&limited.bottleneck.evidence)) " "
-                    a href="/problems#bottlenecks" { "What helps" }
+            @for run in series_store.current_runs() {
+                @if let [first, others @ ..] = &run.findings()[..] {
+                    p {
+                        strong { (prose(&run_text::headline(run, first))) "." } " "
+                        (prose(&first.evidence)) " " (prose(&first.advice)) " "
+                        @for other in others { "It is also limited by " (other.cause.name()) ". " }
+                        a href="/problems#bottlenecks" { "All findings" }
+                    }
                 }
             }
         }
@@ -393,7 +394,8 @@ mod tests {
         }
         series_store.add(start + Duration::from_secs(1), reading, BTreeMap::new());
         let oversold = total(&series_store).oversold as u64;
-        let banners = alerts::summary(&firing_alerts(&series_store), oversold).into_string();
+        let banners =
+            alerts::summary(&firing_alerts(&series_store), oversold, &series_store).into_string();
         let texts = ["72 units oversold", "oversold 68 units", "oversold 4 units", "1 problem"];
         let places = texts.map(|text| banners.find(text));
         assert!(places[0].is_some() && places.is_sorted(), "{banners}");

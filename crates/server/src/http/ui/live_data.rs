@@ -3,7 +3,7 @@
 
 mod advice;
 pub mod alert_rules;
-pub mod bottlenecks;
+pub mod runs;
 pub mod scrape_schedule;
 mod stuck_locks;
 pub mod time_series;

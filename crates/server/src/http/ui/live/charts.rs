@@ -5,12 +5,9 @@ use std::collections::BTreeSet;
 use maud::Html;
 use strum::VariantArray;
 
-use super::{
-    runs,
-    time_axis::{Step, TimeAxis},
-};
+use super::time_axis::{Step, TimeAxis};
 use crate::http::ui::live_data::{
-    alert_rules::SCHEDULER_WAIT_THRESHOLD, time_series::TimeSeriesStore,
+    alert_rules::SCHEDULER_WAIT_THRESHOLD, runs::Run, time_series::TimeSeriesStore,
 };
 use locklab_api::scrape::Counts;
 use locklab_lab_report::chart::curve;
@@ -155,9 +152,8 @@ pub fn draw(store: &TimeSeriesStore) -> impl IntoIterator<Item = (Chart, Html)> 
     let axis = TimeAxis::of(store);
     let steps = axis.steps();
     // A sample covers the time before its position.
-    let start =
-        |(marker, run): &(char, runs::Run<'_>)| Some((axis.position(run.began)? - 0.5, *marker));
-    let starts = Vec::from_iter(runs::marked(store).iter().filter_map(start));
+    let start = |run: &Run| Some((axis.position_after(run.began)? - 0.5, run.marker));
+    let starts = Vec::from_iter(store.runs.all().iter().filter_map(start));
     CHARTS.map(|chart| {
         let marks = store.happened.iter().filter_map(|event| axis.position(event.at));
         let series = TimeSeries {
@@ -312,8 +308,11 @@ mod tests {
     use tokio::time::{Duration, Instant};
 
     use super::*;
+    use crate::http::{
+        activity::{Activity, FleetActivity},
+        ui::live_data::runs,
+    };
     use locklab_api::scrape::Scrape;
-    use locklab_shop::shop::recent_runs::{RunCounts, RunSettings};
     use locklab_shop::{
         metrics::{definitions as def, exporter::Exporter},
         strategy::StrategyId,
@@ -392,8 +391,10 @@ mod tests {
         let mut reading = Scrape::of(&exporter.render_overview());
         reading.strategies[StrategyId::Safe].purchases[Outcome::Sold] = 1.0;
         store.add(start + Duration::from_secs(1), reading, BTreeMap::new());
-        let run = RunSettings { run_id: None, lock: StrategyId::Safe, retry: None, mistake: None };
-        store.seconds[0].runs.push((run, RunCounts::default()));
+        let activity =
+            Activity { runs: vec![runs::tests::total(1, "", 1, 0)], ..Activity::default() };
+        let processes = vec![((0, 0), activity)];
+        store.add_activity(FleetActivity { processes, ..FleetActivity::default() });
         let drawing = draw(&store).into_iter().last().unwrap().1.into_string();
         assert!(drawing.contains(">A</text>"), "{drawing}");
     }

@@ -6,16 +6,28 @@ use std::cmp::Reverse;
 use maud::{Html, html};
 use tokio::time::Instant;
 
-use super::{charts::MARK, runs};
-use crate::http::ui::live_data::time_series::TimeSeriesStore;
+use super::charts::MARK;
+use crate::http::ui::{
+    live_data::{runs::Run, time_series::TimeSeriesStore},
+    run_text,
+};
 use locklab_report::html::prose;
+
+fn run_line(store: &TimeSeriesStore, run: &Run) -> Html {
+    let Run { product, settings, .. } = run;
+    html! {
+        span { (prose(&run_text::result(run, |backend| store.is_down(backend)))) }
+        @for detail in run_text::details(run) { " · " (prose(&detail)) }
+        " · " a href={ "/products?product=" (product) "&lock=" (settings.lock.name()) } { (product) }
+    }
+}
 
 /// The list, the newest event first. Each line begins with its mark in the charts.
 pub fn render(store: &TimeSeriesStore) -> Html {
-    let runs = runs::marked(store).into_iter().rev();
+    let runs = store.runs.all().iter().rev();
     let mut events =
-        Vec::from_iter(runs.map(|(marker, run)| (run.ended, marker.to_string(), run.describe())));
-    events.extend(store.happened.iter().rev().map(|it| (it.at, MARK.to_string(), it.what.clone())));
+        Vec::from_iter(runs.map(|run| (run.ended, run.marker.to_string(), run_line(store, run))));
+    events.extend(store.happened.iter().rev().map(|it| (it.at, MARK.to_string(), prose(&it.what))));
     events.sort_by_key(|(at, ..)| Reverse(*at));
     let ago = |at: Instant| store.last.as_ref().map_or(0, |(now, _)| (*now - at).as_secs());
     // A backend that has been down for the whole window has no event in it.
@@ -31,7 +43,7 @@ pub fn render(store: &TimeSeriesStore) -> Html {
                 ol.happened {
                     @for (at, mark, what) in &events {
                         li {
-                            b { (mark) } " " span { (prose(what)) } " "
+                            b { (mark) } " " span { (what) } " "
                             span.seen { (ago(*at)) " s ago" }
                         }
                     }

@@ -85,6 +85,13 @@ impl<'a> TimeAxis<'a> {
         self.points().find(|(_, second)| second.at == time).map(|(at, _)| *at)
     }
 
+    /// The position of the first sample shown that covers this time or a later one. `None` if the
+    /// time is before all samples.
+    pub fn position_after(&self, time: Instant) -> Option<f64> {
+        self.store.seconds.front().filter(|first| time + first.took >= first.at)?;
+        self.points().find(|(_, second)| second.at >= time).map(|(at, _)| *at)
+    }
+
     /// One period has evenly spaced ticks. Several share no scale, so each has one label, at its
     /// last purchase, whose age is also in the list of events.
     pub fn labels(&self) -> Vec<(f64, String)> {

@@ -6,7 +6,7 @@ use tokio::time::Duration;
 use super::{advice, stuck_locks, time_series::TimeSeriesStore};
 use locklab_api::scrape::{Buckets, Counts, Load};
 use locklab_report::{counted, summary::short};
-use locklab_shop::{bottleneck::CPU_ADVICE, registry::Definition, strategy::Expected};
+use locklab_shop::{bottleneck::CPU_ADVICE, registry::Definition, strategy::Expected, time::Part};
 
 /// The window for oversells, lost updates and TTL violations, and the window for all else.
 const LONG_WINDOW: Duration = Duration::from_secs(300);
@@ -119,11 +119,6 @@ pub fn firing_alerts(series_store: &TimeSeriesStore) -> Vec<Alert> {
     load.into_iter().chain(lag).chain(long).chain(stuck_alerts).chain(short).chain(races).collect()
 }
 
-/// Whether a strategy's purchases have raised an alert about their waits.
-pub(super) fn waits_too_long(strategy: &Definition, counts: &Counts) -> bool {
-    latency_alerts(strategy, counts).iter().any(|alert| alert.fix == SEE_BOTTLENECK)
-}
-
 fn units(counts: &Counts) -> String {
     counted(counts.oversold as u64, "unit", "units")
 }
@@ -233,8 +228,14 @@ fn latency_alerts(strategy: &Definition, counts: &Counts) -> Vec<Alert> {
         add("HighContention", finding, SEE_BOTTLENECK);
     }
     if let Some((lower, upper)) = above(&counts.wait, WAIT_THRESHOLD) {
-        let finding = format!("a p99 lock wait between {lower} s and {upper} s");
-        add("LockWaitHigh", finding, SEE_BOTTLENECK);
+        // The wait for a database lock begins with the wait for a connection.
+        let is_for_pool =
+            counts.time[Part::Pool] > counts.time[Part::Lock] + counts.time[Part::Retry];
+        let (alert, wait) = match is_for_pool {
+            true => ("PoolSaturated", "wait, mostly for a connection,"),
+            false => ("LockWaitHigh", "lock wait"),
+        };
+        add(alert, format!("a p99 {wait} between {lower} s and {upper} s"), SEE_BOTTLENECK);
     }
     if let Some((lower, upper)) = above(&counts.age, TTL_RATIO_THRESHOLD) {
         let [lower, upper] = [lower, upper].map(|ratio| 100.0 * ratio);

@@ -8,6 +8,7 @@ use std::{
 
 use tokio::time::{Duration, Instant};
 
+use super::runs::{Run, Runs, Sample};
 use crate::http::{
     activity::{FleetActivity, ProcessKey},
     lock_listing::LockReply,
@@ -15,10 +16,7 @@ use crate::http::{
 };
 use locklab_api::scrape::{Counts, Load, Scrape};
 use locklab_report::summary::short;
-use locklab_shop::{
-    shop::recent_runs::{RunCounts, RunSettings, RunTotal},
-    strategy::{StrategyId, StrategyMap},
-};
+use locklab_shop::strategy::{StrategyId, StrategyMap};
 
 pub const SPAN: Duration = Duration::from_secs(300);
 const EVENTS_MAX: usize = 50;
@@ -36,8 +34,8 @@ pub struct Second {
     pub load: Load,
     /// The added latency of each backend at the later reading, in seconds. No value is 0.
     pub added_latency: BTreeMap<String, f64>,
-    /// The purchases of each run that ended between the two readings, once for each process.
-    pub runs: Vec<(RunSettings, RunCounts)>,
+    /// Whether a request of any run ended between the two readings.
+    has_runs: bool,
     /// The strategies that this process raced between the two readings.
     raced: Vec<StrategyId>,
 }
@@ -50,14 +48,14 @@ impl Second {
             strategies: Vec::new(),
             load: Load::default(),
             added_latency: BTreeMap::new(),
-            runs: Vec::new(),
+            has_runs: false,
             raced: Vec::new(),
         }
     }
 
     /// Whether a purchase made progress or was shed.
     pub fn is_active(&self) -> bool {
-        !self.strategies.is_empty() || !self.runs.is_empty() || !self.load.shed.is_empty()
+        !self.strategies.is_empty() || self.has_runs || !self.load.shed.is_empty()
     }
 
     /// Adds what a server has counted between two readings.
@@ -84,8 +82,7 @@ pub struct TimeSeriesStore {
     /// The last reading of the metrics of this process, and when it was made.
     pub last: Option<(Instant, Scrape)>,
     others: BTreeMap<ProcessKey, Scrape>,
-    /// The latest totals of each server's runs, with the id of its process.
-    run_totals: BTreeMap<u16, (i32, Vec<RunTotal>)>,
+    pub runs: Runs,
     /// The stuck locks of all processes, as of the latest sample.
     pub stuck_locks: Vec<LockReply>,
     /// The seconds, the oldest first.
@@ -125,19 +122,23 @@ impl TimeSeriesStore {
     /// Adds the runs and the stuck locks to the latest sample.
     pub fn add_activity(&mut self, activity: FleetActivity) {
         self.stuck_locks = activity.stuck_locks();
-        for ((server, pid), activity) in activity.processes {
-            let before = self.run_totals.remove(&server).filter(|(it, _)| *it == pid);
-            let before = before.map(|(_, runs)| runs).unwrap_or_default();
-            let new = activity.runs.iter().map(|run| {
-                let counted = before.iter().find(|it| it.first == run.first);
-                let counted = counted.map(|it| it.counts).unwrap_or_default();
-                (run.settings.clone(), run.counts.combine(counted, u64::saturating_sub))
-            });
-            if let Some(second) = self.seconds.back_mut() {
-                second.runs.extend(new.filter(|(_, counts)| counts.purchases > 0));
-            }
-            self.run_totals.insert(server, (pid, activity.runs));
-        }
+        let (Some(second), Some((_, reading))) = (self.seconds.back_mut(), &self.last) else {
+            return;
+        };
+        let Second { at, load, raced, .. } = &*second;
+        let sample = Sample { at: *at, lag: &load.lag, up: &reading.up, raced };
+        let processes = activity.processes.into_iter().map(|(key, it)| (key, it.runs));
+        second.has_runs = self.runs.add(&sample, processes.collect());
+    }
+
+    /// Whether a backend failed its latest health check.
+    pub fn is_down(&self, backend: &str) -> bool {
+        self.last.as_ref().is_some_and(|(_, reading)| reading.up.get(backend) == Some(&false))
+    }
+
+    /// The runs whose findings the pages show.
+    pub fn current_runs(&self) -> Vec<&Run> {
+        self.last.as_ref().map(|(now, _)| self.runs.current(*now)).unwrap_or_default()
     }
 
     /// Adds an empty sample, for a time at which the metrics were not read.
@@ -153,6 +154,7 @@ impl TimeSeriesStore {
         while self.seconds.front().is_some_and(|second| at - second.at > SPAN) {
             self.seconds.pop_front();
         }
+        self.runs.expire(at, SPAN);
         let is_expired = |it: &LiveEvent| at - it.at > SPAN;
         while self.happened.len() > EVENTS_MAX || self.happened.front().is_some_and(is_expired) {
             self.happened.pop_front();
@@ -163,6 +165,7 @@ impl TimeSeriesStore {
     pub fn clear(&mut self) {
         self.seconds.clear();
         self.happened.clear();
+        self.runs.clear(self.last.as_ref().map(|(at, _)| *at));
     }
 
     /// Records which strategies were raced during the latest sample.
@@ -200,13 +203,6 @@ impl TimeSeriesStore {
             load.add(&second.load, 1.0);
         }
         load
-    }
-
-    /// How many server processes counted anything in the last `window`.
-    pub fn active_servers(&self, window: Duration) -> usize {
-        let Some((now, _)) = self.last else { return 0 };
-        let seconds = self.seconds.iter().filter(|second| now - second.at < window);
-        BTreeSet::from_iter(seconds.flat_map(|it| &it.strategies).map(|(server, ..)| server)).len()
     }
 
     /// The strategies with a stuck lock, in the latest reading of any process.
