@@ -73,6 +73,8 @@ export function handleSummary(data) {
     .filter((name) => judged.some(({ metric, ok }) => metric === name && !ok));
   const timing = timingOf(data, SHOP.loadOf(data.metrics));
   const { bottleneck } = timing;
+  const causes = bottleneck ? [bottleneck, ...(bottleneck.others ?? [])].map(({ cause }) => cause) : [];
+  const lockBound = causes.includes('lock') && !causes.includes('cpu') && causes[0] !== 'generator';
   const broke = judged.length === 0 || measuredOnlyK6(data.metrics, bottleneck) ? null : why.length > 0;
   const peak = `${cellOf(rate)} purchases/s (${cellOf(offered)}/s offered)`;
   const notes = broke ? ['This test is expected to end with a break. k6 checks every 2 s, so it may have begun earlier.'] : [];
@@ -81,7 +83,7 @@ export function handleSummary(data) {
       `${SHOP.about}`,
     ...SHOP.results(data, DURATION_S, notes),
     timing,
-    facts: { broke, broke_by: why, reached_rate: rate, offered_rate: offered, lock_bound: bottleneck?.cause === 'lock' },
+    facts: { broke, broke_by: why, reached_rate: rate, offered_rate: offered, lock_bound: lockBound },
     more: [
       [],
       ['peak throughput', `${cellOf(rate)}/s`, `purchases that got the lock, in the best ${WINDOW_S} s`],

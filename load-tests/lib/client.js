@@ -266,8 +266,8 @@ function send(order, product, how) {
 
 function problemOf(response) {
   try {
-    const { type, outcome, retries } = response.json();
-    return { kind: String(type).split(':').pop(), outcome, retries };
+    const { type, outcome, reason, retries } = response.json();
+    return { kind: String(type).split(':').pop(), outcome, reason, retries };
   } catch (_) { // no answer, or one that is not the server's own but of a proxy before it
     return {};
   }
@@ -279,6 +279,7 @@ function decided(response) {
   ['outcome', 'retries', 'contended', 'wait_ms', 'hold_ms', 'duration_ms', 'ttl_violated', 'degraded'].forEach((member) => {
     receipt[member] = response.json(member);
   });
+  if (!receipt.outcome?.startsWith?.('sold')) receipt.reason = response.json('reason');
   if (typeof receipt.outcome !== 'string') {
     throw new Error('POST /purchase returned 200 without an outcome. Is a proxy responding instead of ' +
       `Locklab? Body: ${String(response.body).slice(0, 100)}`);
@@ -288,9 +289,9 @@ function decided(response) {
 
 function refusal(response) {
   if (response.error === 'context canceled') return { outcome: null };
-  const { kind, outcome, retries } = problemOf(response);
-  if (NOT_TAKEN_IN.includes(kind)) return { outcome: 'shed' };
-  return { outcome: outcome === 'unavailable' ? 'unavailable' : 'error', retries };
+  const { kind, outcome, reason, retries } = problemOf(response);
+  if (NOT_TAKEN_IN.includes(kind)) return { outcome: 'shed', reason: reason ?? 'rejected' };
+  return { outcome: outcome === 'unavailable' ? 'unavailable' : 'error', reason, retries };
 }
 
 /** What is left of products, and what was sold of them so far; it ends the run if one is not on sale. */

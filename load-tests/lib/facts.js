@@ -1,6 +1,6 @@
 // What k6 measured, by tags. What was not measured is null, never 0.
 
-import { INTERNAL_METRICS, LEDGER_FACTS, OUTCOMES, TESTED, series } from './metrics.js';
+import { INTERNAL_METRICS, LEDGER_FACTS, OUTCOMES, REASONS, TESTED, series } from './metrics.js';
 
 /**
  * How many purchases it takes for one of them to be above a percentile. Of fewer, k6 would tell a
@@ -26,6 +26,7 @@ export function factsOf(metrics, tags = {}) {
   const count = (name, more) => statistic(metrics, name, { ...tags, ...more }, 'count');
   const outcomes = {};
   OUTCOMES.forEach((outcome) => { outcomes[outcome] = count('purchases', { outcome }); });
+  const failures = REASONS.map((reason) => [reason, count('purchase_failures', { reason })]).filter(([, n]) => n > 0);
   const purchases = count('purchases');
   const undecided = outcomes.shed + outcomes.unavailable + outcomes.error;
   const decided = purchases - undecided;
@@ -36,6 +37,7 @@ export function factsOf(metrics, tags = {}) {
     purchases,
     decided,
     outcomes,
+    failures: Object.fromEntries(failures.sort(([, a], [, b]) => b - a)),
     contention: shareOf(metrics, 'lock_contention', tags),
     retries: purchases > 0 ? count('purchase_retries') : null,
     retries_per_purchase: decided > 0 ? count('purchase_retries') / decided : null,

@@ -18,6 +18,12 @@ const DECIDED = ['sold', 'sold_out', 'busy', 'fenced', 'lost', 'conflict'];
 /** Those; `shed`, which was not even tried; and failures, after which nobody knows whether it sold. */
 export const OUTCOMES = [...DECIDED, 'shed', 'unavailable', 'error'];
 const purchases = internal(new Counter('purchases'));
+/** Why a purchase failed, as the server says. `unknown` is for a response without a reason, or none at all. */
+export const REASONS = [
+  'lock_busy', 'dead_holder', 'conflict', 'deadlock', 'lease_expired', 'stale_token', 'pool', 'queue_full', 'rejected',
+  'backend_error', 'reset', 'not_found', 'needs_reset', 'idempotency_key', 'crashed', 'internal', 'unknown',
+];
+const failures = internal(new Counter('purchase_failures'));
 const retries = internal(new Counter('purchase_retries'));
 /** The share of purchases that found the lock held, or waited behind another purchase. */
 const contention = internal(new Rate('lock_contention'));
@@ -116,6 +122,9 @@ export function countPurchase({ tags }, receipt) {
   if (outcome === null) return;
   const decided = isDecided(outcome);
   purchases.add(1, { ...tags, outcome });
+  if (outcome !== 'sold' && outcome !== 'sold_out') {
+    failures.add(1, { ...tags, reason: REASONS.includes(receipt.reason) ? receipt.reason : 'unknown' });
+  }
   if (receipt.retries !== undefined) retries.add(receipt.retries, tags);
   if (decided) {
     // The server omits this for strategies under which no purchase waits.
@@ -198,6 +207,9 @@ export function reportOnly(tags) {
   COUNTERS.forEach((counter) => { thresholds[series(counter, tags)] = ['count>=0']; });
   OUTCOMES.forEach((outcome) => {
     thresholds[series('purchases', { ...tags, outcome })] = ['count>=0'];
+  });
+  REASONS.forEach((reason) => {
+    thresholds[series('purchase_failures', { ...tags, reason })] = ['count>=0'];
   });
   TESTED.forEach((tested) => {
     thresholds[series('lock_tests', { ...tags, tested })] = ['count>=0'];

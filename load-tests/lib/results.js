@@ -16,8 +16,6 @@ const CAVEATS = {
   took_turns: (locks) => `${locks} not tested within a process, where \`fifo\` makes purchases take turns`,
   one_process: (locks) => `${locks} not tested across processes`,
 };
-/** The thresholds that say whether an open model coped with its load. */
-const TARGETS = /^(purchase_latency|slow_purchases|sold_share|dropped_iterations)\b/;
 
 /**
  * @typedef {object} Load What k6 knows of a sustained load.
@@ -25,11 +23,18 @@ const TARGETS = /^(purchase_latency|slow_purchases|sold_share|dropped_iterations
  * @property {number} vus
  * @property {number} [rate] The highest that was offered. A closed loop has none.
  *
+ * @typedef {object} Finding
+ * @property {string} cause
+ * @property {string} name
+ * @property {string} evidence
+ * @property {string} advice
+ * @property {?Record<string, string | number>} [change] The parameters of `/purchase` that follow the advice.
+ *
  * @typedef {object} Timing The reply of `/bottleneck`, for the strategy `lock`. Without one, only `lock` is there.
  * @property {string} [lock]
  * @property {?number} [purchases]
  * @property {?Record<string, number>} [time_ms]
- * @property {?{cause: string, name: string, evidence: string, advice: string, lateness?: string}} [bottleneck]
+ * @property {?(Finding & {others?: Finding[], lateness?: string})} [bottleneck]
  * @property {?number} [scheduler_wait_ms]
  * @property {?number} [scheduler_wait_share]
  */
@@ -69,12 +74,7 @@ export function timingOf({ metrics, setup_data: setup }, load) {
   const [lock] = locks;
   const late = lateGenerator(metrics);
   if (!setup?.totals?.[lock] || (locks.length > 1 && dropped === 0)) return { bottleneck: late };
-  const targets = thresholdsOf(metrics).filter(({ metric }) => TARGETS.test(metric));
-  const isOpen = targets.length > 0 && !flagLoad();
-  const reply = tryBottleneck(lock, setup.totals[lock], {
-    ...load,
-    ...(isOpen && { met_target: targets.every(({ ok }) => ok), dropped }),
-  });
+  const reply = tryBottleneck(lock, setup.totals[lock], { ...load, ...(!flagLoad() && { dropped }) });
   // Other scripts make their clients contend on purpose, and have a bottleneck only if their load fell behind.
   return { lock, ...reply, ...(!load && dropped === 0 && { bottleneck: null }), ...(late && { bottleneck: late }) };
 }
@@ -124,6 +124,27 @@ function droppedNotes(metrics, bottleneck, load) {
   const why = load ? `its limit of ${counted(load.vus, 'purchase')} in flight was reached` : 'all VUs were busy';
   const unexplained = ' No measurement shows why. A higher limit (-e VUS=…) outlasts a short stall of the server.';
   return [`k6 dropped arrivals because ${why}.${bottleneck ? '' : unexplained}`];
+}
+
+/**
+ * @param {Timing['bottleneck']} bottleneck
+ * @returns {string[]} Each finding, the cheapest change first.
+ */
+function findingNotes(bottleneck) {
+  if (!bottleneck) return [];
+  const others = (bottleneck.others ?? []).map(({ name, advice }) => `It is also limited by ${name}. ${advice}`);
+  return [bottleneck.evidence, bottleneck.advice, ...others];
+}
+
+/**
+ * @param {Record<string, number>} failures
+ * @param {number} purchases
+ * @returns {Array[]} The first row of a summary, if any purchase failed.
+ */
+function failureLines(failures, purchases) {
+  const failed = Object.values(failures).reduce((sum, count) => sum + count, 0);
+  const reasons = Object.entries(failures).map(([reason, count]) => `${reason} ${count}`);
+  return failed === 0 ? [] : [['failed', failed, `${percent(failed / purchases)}: ${reasons.join(', ')}`]];
 }
 
 /**
@@ -211,14 +232,14 @@ export function serverSummary(data, {
         time_outside_server_ms: outside,
         scheduler_wait_ms: timing.scheduler_wait_ms ?? null,
         scheduler_wait_share: timing.scheduler_wait_share ?? null,
-        locklab_bound: time && bottleneck?.cause === 'cpu',
+        locklab_bound: time && [bottleneck, ...(bottleneck?.others ?? [])].some((it) => it?.cause === 'cpu'),
       }),
     },
     notes: [
       ...timeNotes(timing),
       ...outsideNotes(outside),
       ...droppedNotes(data.metrics, bottleneck, load),
-      ...(bottleneck ? [bottleneck.evidence, bottleneck.advice] : []),
+      ...findingNotes(bottleneck),
       ...shedNotes(data.metrics),
       ...notes,
     ],
@@ -267,11 +288,12 @@ function ledgerLines(ledger) {
   ];
 }
 
-function lines({ purchases, outcomes, ledger, latency_ms: latency, ...facts }, durationMs, spread) {
+function lines({ purchases, outcomes, failures, ledger, latency_ms: latency, ...facts }, durationMs, spread) {
   if (purchases === 0) return [];
   const { sold, sold_out, busy, ...others } = outcomes;
   const named = Object.entries(others).filter(([, n]) => n > 0).map(([it, n]) => `${it} ${n}`);
   return [
+    ...failureLines(failures, purchases),
     ['purchases', purchases, `in ${(durationMs / 1000).toFixed(1)} s`],
     ['sold', sold],
     ['sold_out', sold_out],

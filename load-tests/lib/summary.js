@@ -48,6 +48,8 @@ export function summary(data, {
     duration_ms: data.state.testRunDurationMs,
     ...facts,
     bottleneck: bottleneck?.cause ?? null,
+    change: bottleneck?.change ?? null,
+    others: (bottleneck?.others ?? []).map(({ cause, change }) => ({ cause, change })),
     checks,
     thresholds,
     crossed_thresholds: crossed,

@@ -11,9 +11,11 @@ use tokio::time;
 use super::stub_servers::{Behaviour, Purchase, Stub};
 use crate::support::{
     backends::Backends,
+    binary::{command, list, output, read},
     cpu_budget::{Share, reserve},
     k6::{Run, Running, answer, k6},
     locklab_server::Server,
+    polling::until,
 };
 
 const SCRIPT: &str = "high-load-test.js";
@@ -31,7 +33,7 @@ async fn load(server: &Server, variables: &str) -> Run {
 fn assert_named(run: Run, cause: &str, advice: &str) -> Run {
     assert_eq!(run.report["bottleneck"], cause, "{}", run.text);
     assert!(run.report["verdict"].as_str().unwrap().contains("; limited by "), "{}", run.text);
-    assert_eq!(run.report["locklab_bound"], cause == "cpu", "{}", run.text);
+    assert!(cause != "cpu" || run.report["locklab_bound"] == true, "{}", run.text);
     run.assert_output(advice)
 }
 
@@ -42,7 +44,8 @@ async fn a_saturated_lock_is_named_and_a_healthy_run_after_it_has_no_bottleneck(
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
     let hot = "--vus=6 --iterations=12 PRODUCTS=1 DELAY=400ms RETRY=notify WAIT=50s TTL=60s";
-    let run = assert_named(load(&server, hot).await, "lock", "Shorten the critical section");
+    let run = assert_named(load(&server, hot).await, "lock", "shorten the critical section");
+    assert_eq!(run.report["locklab_bound"], false, "{}", run.text);
     let run = run.assert_output("\nWhere the time went: lock ").assert_output("12 purchases under");
     let time = &run.report["time_ms"];
     assert!(time["lock"].as_f64() > time["work"].as_f64(), "{time}");
@@ -65,6 +68,39 @@ async fn a_long_poll_is_named() {
         "RATE=8 DURATION=10s PRODUCTS=2 DELAY=100ms RETRY=fixed BASE=1s TTL=60s P95_MS=500";
     let run = load(&Server::start(&[]), &format!("{polling} VUS=100")).await;
     assert_named(run, "retry_delay", "`RETRY=notify`");
+}
+
+/// Twelve clients arrive during one hold, and give up at once.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn k6_compare_and_the_pages_give_the_same_findings() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&[]);
+    let hot = "--vus=12 --iterations=12 PRODUCTS=1 DELAY=3s TTL=60s RETRY=none";
+    let run = load(&server, hot).await.assert_output("lock_busy 11");
+    assert!(run.text.find("  failed ") < run.text.find("  purchases "), "{}", run.text);
+    assert_eq!(run.report["failures"], json!({ "lock_busy": 11 }));
+    assert_eq!(run.report["change"], json!({ "retry": "notify" }));
+    assert_eq!(run.report["others"], json!([{ "cause": "lock", "change": { "lock": "atomic" } }]));
+
+    let flags = "compare --lock=safe --retry=none --rate=120 --duration=100ms --work=3s --ttl=60s \
+                 --wait=10s --runs=1 --json";
+    let compared = read(&output(command(&Vec::from_iter(flags.split_whitespace()))).await).1;
+    let tables = list(list(&compared, "parts").last().unwrap(), "tables");
+    let compared = tables.iter().find(|table| table["id"] == "bottlenecks").unwrap().to_string();
+    let failed = "failed (11 lock busy)";
+    until(failed, async || server.get("/problems").await.text.contains(failed)).await;
+    let live = server.get("/live").await.text;
+    let problems = server.get("/problems").await.text;
+    let reply = server.get("/bottleneck").await.json["bottleneck"].clone();
+    assert_eq!(reply["others"][0]["cause"], "lock", "{reply}");
+    let first = reply["name"].as_str().unwrap();
+    for text in [&run.text, &compared, &live, &problems] {
+        let places = [first, "limited by the lock"].map(|it| text.find(it));
+        assert!(places[0].is_some() && places.is_sorted(), "{text}");
+        assert!(text.contains(failed) && text.contains("=notify"), "{text}");
+    }
 }
 
 #[tokio::test]
