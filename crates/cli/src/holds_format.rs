@@ -26,9 +26,8 @@ pub struct HoldsFormat {
     #[arg(long, value_name = "MARK", requires = "holds", value_parser = decimal_mark())]
     pub decimal_mark: Option<char>,
 
-    /// Time unit of the plain numbers in the --holds file. By default, Locklab uses the unit in the
-    /// column heading. If the heading has no unit, Locklab assumes milliseconds, unless the median
-    /// would be below 1 ms or above an hour
+    /// Time unit of the plain numbers in the --holds file. It is required, unless the column heading
+    /// has a unit, or the format defines one, as those of k6 and JMeter do
     #[arg(long, requires = "holds", value_parser = unit())]
     pub unit: Option<String>,
 }

@@ -14,7 +14,15 @@ use super::{
 
 /// The metric that k6 records for every request.
 const K6_DEFAULT: &str = "http_req_duration";
-const ASSUMED: &str = "assumed; --unit overrides it";
+/// How the names of k6's own time metrics begin. They are in milliseconds.
+const K6_TIMES: [&str; 5] = [
+    "http_req_",
+    "iteration_duration",
+    "group_duration",
+    "grpc_req_duration",
+    "ws_session_duration",
+];
+pub(super) const K6_UNIT: &str = "as k6 writes it";
 const EXPECTED: &str = "expected a positive duration of at most a day, such as 12.5ms, 2s, \
                         0:01:05 (h:mm:ss) or PT1.5S";
 /// From this share of failed rows on, they would distort the hold times.
@@ -31,6 +39,8 @@ pub(super) struct Column {
     pub name: String,
     /// The heading, and a row of units below it.
     pub heading: String,
+    /// Why the column is in milliseconds, if the file's format defines that.
+    pub millis_by: Option<&'static str>,
     /// A title or comment that mentions a unit, which may or may not be that of the column.
     pub unit_note: Option<String>,
     /// The delimiter, which suggests the decimal mark. JSON has a comma.
@@ -72,6 +82,9 @@ impl Column {
         let mut is_kept = metrics.iter().map(|metric| metric == name);
         self.cells.retain(|_| is_kept.next() == Some(true));
         self.skipped.add("other metric", metrics.len() - self.cells.len());
+        if K6_TIMES.iter().any(|start| name.starts_with(start)) && name != "http_req_failed" {
+            self.millis_by = Some(K6_UNIT);
+        }
         self.name = quote(name);
         self.heading = format!("{name} {}", self.heading).trim_end().to_owned();
         Ok(())
@@ -80,9 +93,21 @@ impl Column {
     pub fn into_hold_times(mut self, options: Options<'_>) -> Result<HoldTimes, String> {
         self.reject_statistic()?;
         let decimal_mark = self.decimal_mark(options.decimal_mark)?;
+        for (line, cell) in &self.cells {
+            if let Err(text) = cell
+                && !is_missing_value(text)
+            {
+                return Err(cell_error(*line, text, EXPECTED));
+            }
+        }
+        // Zero is the same in every unit.
         let has_unit = |has: bool| {
-            self.cells.iter().any(|(_, cell)| matches!(cell, Ok(it) if it.unit.is_some() == has))
+            let mut values = self.cells.iter().filter_map(|(_, cell)| cell.as_ref().ok());
+            values.any(|it| it.unit.is_some() == has && it.number != 0.0)
         };
+        if has_unit(false) {
+            self.reject_guess(options)?;
+        }
         let (unit, source) =
             if has_unit(false) { self.unit(options.unit)? } else { (Unit::Ms, "") };
         let described = match source {
@@ -94,13 +119,9 @@ impl Column {
         let mut rows = 0;
         let mut failed = 0;
         for (line, cell) in &self.cells {
-            let value = match cell {
-                Ok(value) => value,
-                Err(text) if is_missing_value(text) => {
-                    self.skipped.add("no value", 1);
-                    continue;
-                }
-                Err(text) => return Err(cell_error(*line, text, EXPECTED)),
+            let Ok(value) = cell else {
+                self.skipped.add("no value", 1);
+                continue;
             };
             let number = value.resolve(decimal_mark);
             let ms = value.unit.unwrap_or(unit).to_millis(number);
@@ -122,19 +143,10 @@ impl Column {
             let skipped = self.skipped.describe();
             return Err(format!("the file contains no hold times. Rows skipped: {skipped}"));
         };
-        self.reject_guess(options)?;
         self.reject_failures(failed, millis.len())?;
         let mut sorted = millis.clone();
         sorted.sort_unstable_by(f64::total_cmp);
         let median = sorted[others.len() / 2].midpoint(sorted[sorted.len() / 2]);
-        if source == ASSUMED && !(1.0..=Unit::H.to_millis(1.0)).contains(&median) {
-            let size = if median < 1.0 { "below 1 ms" } else { "above an hour" };
-            return Err(format!(
-                "the hold times have no unit (column: {}). In milliseconds, their median of \
-                 {median} would be {size}. {SET_UNIT}",
-                self.name
-            ));
-        }
         if others.len() >= 3 && (others.iter().sum::<f64>() - last).abs() <= last * 1e-6 {
             let problem = "the last value is the sum of all others";
             return Err(format!(
@@ -194,10 +206,14 @@ impl Column {
         let problem = match (flag.and_then(Unit::parse), heading::unit(&self.heading)) {
             (Some(unit), _) => return Ok((unit, "from --unit")),
             (_, UnitHint::Clear(unit)) => return Ok((unit, "from the heading")),
-            (_, UnitHint::Absent) => self.unit_note.clone(),
-            _ => Some(format!("the time unit in the heading {} is unclear", quote(&self.heading))),
+            (_, UnitHint::Absent) => match (&self.unit_note, self.millis_by) {
+                (Some(note), _) => note.clone(),
+                (None, Some(source)) => return Ok((Unit::Ms, source)),
+                (None, None) => format!("the hold times have no unit (column: {})", self.name),
+            },
+            _ => format!("the time unit in the heading {} is unclear", quote(&self.heading)),
         };
-        problem.map_or(Ok((Unit::Ms, ASSUMED)), |problem| Err(format!("{problem}. {SET_UNIT}")))
+        Err(format!("{problem}. {SET_UNIT}"))
     }
 
     /// The decimal mark for cells such as `1,234`: that of the flag, that of the other cells, or

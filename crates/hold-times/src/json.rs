@@ -7,7 +7,7 @@ use serde_json::{Map, Value};
 
 use super::{
     Options, SAMPLE_ROWS, cell_error,
-    column::Column,
+    column::{Column, K6_UNIT},
     counts::CountColumns,
     failure::Marker,
     heading::{self, Rank},
@@ -80,6 +80,8 @@ fn is_failed(members: &Object) -> bool {
 
 fn k6(text: &str, requested: Option<&str>, column: &mut Column) -> Result<(), String> {
     let mut metrics = Vec::new();
+    // The names of the metrics that the script declared as times, quoted.
+    let mut times = Vec::new();
     for object in objects(text) {
         let (line, object) = object?;
         if text_of(object.get("type")) == "Point" {
@@ -90,10 +92,17 @@ fn k6(text: &str, requested: Option<&str>, column: &mut Column) -> Result<(), St
                 column.failed.push(line);
             }
         } else {
+            if object.get("data").is_some_and(|data| data["contains"] == "time") {
+                times.push(quote(&text_of(object.get("metric"))));
+            }
             column.skipped.add("not a data point", 1);
         }
     }
-    column.keep_metric(&metrics, requested)
+    column.keep_metric(&metrics, requested)?;
+    if times.contains(&column.name) {
+        column.millis_by = Some(K6_UNIT);
+    }
+    Ok(())
 }
 
 /// A hold lasts from the grant to the end of the release, like `hold_ms` of a purchase.

@@ -38,6 +38,11 @@ pub(super) fn read(text: &str, options: Options<'_>) -> Result<Column, String> {
     let metric = metric.filter(|_| value.is_some() && options.column != Some("value"));
     let index = metric.and(value).map_or_else(|| layout.select(options), Ok)?;
     let mut column = layout.column(index)?;
+    let position = |name| names.iter().position(|it| it.eq_ignore_ascii_case(name));
+    let is_jmeter = ["timeStamp", "elapsed", "label"].map(position).iter().all(Option::is_some);
+    if is_jmeter && ["elapsed", "Latency", "Connect"].map(position).contains(&Some(index)) {
+        column.millis_by = Some("as JMeter writes it");
+    }
     // Before the rows, so that no other flag is requested needlessly.
     column.reject_statistic()?;
     let units = layout.unit_column(index);

@@ -5,12 +5,22 @@ use super::{
     *,
 };
 
+/// Answers the request for a unit with `--unit=ms`, as a user would.
+fn parse_as_millis(bytes: &[u8], options: Options<'_>) -> Result<HoldTimes, String> {
+    match parse(bytes, options) {
+        Err(error) if error.contains("have no unit") => {
+            parse(bytes, Options { unit: Some("ms"), ..options })
+        }
+        result => result,
+    }
+}
+
 fn read(text: &str) -> Result<HoldTimes, String> {
-    parse(text.as_bytes(), Options::default())
+    read_with(text, None, None)
 }
 
 fn read_with(text: &str, column: Option<&str>, unit: Option<&str>) -> Result<HoldTimes, String> {
-    parse(text.as_bytes(), Options { column, unit, ..Options::default() })
+    parse_as_millis(text.as_bytes(), Options { column, unit, ..Options::default() })
 }
 
 /// Each has the hold times 12.5 ms, 0.75 ms and 1,900 ms.
@@ -76,10 +86,49 @@ fn equivalent_files_give_the_same_hold_times_in_every_encoding() {
             }
             files.extend(plain.chars().map(|c| u8::try_from(c).ok()).collect::<Option<Vec<_>>>());
             for file in files {
-                let millis = parse(&file, Options::default()).map(|read| read.millis);
+                let millis = parse_as_millis(&file, Options::default()).map(|read| read.millis);
                 assert_eq!(millis, Ok(vec![12.5, 0.75, 1_900.0]), "{plain:?} as {file:?}");
             }
         }
+    }
+}
+
+/// The output of `k6 --out json` for a metric of the script's own.
+fn k6_trend(contains: &str) -> String {
+    format!(
+        "{{\"type\":\"Metric\",\"metric\":\"hold\",\"data\":{{\"contains\":\"{contains}\"}}}}\n\
+         {{\"type\":\"Point\",\"metric\":\"hold\",\"data\":{{\"value\":12}}}}\n"
+    )
+}
+
+#[test]
+fn a_number_without_a_unit_needs_the_flag() {
+    for text in [
+        "12\n",
+        "duration\n12\n",
+        "hold\n12\n7ms\n",
+        "elapsed,label\n12,a\n",
+        "{\"latency\":12}\n",
+        "metric_name,metric_value\nhold,12\n",
+        &k6_trend("default"),
+    ] {
+        let error = parse(text.as_bytes(), Options::default()).expect_err(text);
+        assert!(error.contains("have no unit") && error.contains("Set --unit"), "{error}");
+        assert_eq!(read_with(text, None, Some("s")).unwrap().millis[0], 12_000.0, "{text}");
+    }
+}
+
+#[test]
+fn a_format_may_define_the_unit() {
+    for (text, unit) in [
+        ("metric_name,metric_value\nhttp_req_duration,12\n", "ms (as k6 writes it)"),
+        (&k6_trend("time"), "ms (as k6 writes it)"),
+        ("timeStamp,elapsed,label\n1797919550000,12,a\n", "ms (as JMeter writes it)"),
+        ("TIMESTAMP,ELAPSED,LABEL\n1797919550000,12,a\n", "ms (as JMeter writes it)"),
+        ("hold\n12 ms\n0\n", "given in each cell"),
+    ] {
+        let read = parse(text.as_bytes(), Options::default()).unwrap();
+        assert_eq!((&read.millis[..], &*read.unit), (&[12.0][..], unit), "{text}");
     }
 }
 
@@ -196,7 +245,10 @@ fn statistics_are_rejected_even_if_selected() {
 #[test]
 fn a_count_column_is_a_weight_only_if_the_flag_says_so() {
     let read_counted = |text: &str, count_column| {
-        parse(text.as_bytes(), Options { count_column: Some(count_column), ..Options::default() })
+        parse_as_millis(
+            text.as_bytes(),
+            Options { count_column: Some(count_column), ..Options::default() },
+        )
     };
     for name in ["count", "COUNT(*)", "n", "Frequency", "doc_count", "holds", "Count of id"] {
         for text in [
@@ -265,7 +317,7 @@ fn many_failed_requests_are_rejected() {
 fn a_flag_settles_the_decimal_mark() {
     let read = |text: &str, mark| {
         let options = Options { decimal_mark: Some(mark), ..Options::default() };
-        parse(text.as_bytes(), options).map(|read| read.millis)
+        parse_as_millis(text.as_bytes(), options).map(|read| read.millis)
     };
     for (text, mark, millis) in [
         ("850\n1,234\n", '.', [850.0, 1_234.0]),
@@ -302,8 +354,6 @@ fn invalid_and_ambiguous_files_are_rejected_with_the_cause() {
         ("job,records,x\na,1200,14:46\n", "several columns"),
         ("id,records\n7,1200\n9,900\n", "several columns"),
         ("time_s,value\n0,12\n1,9\n", "several columns"),
-        ("duration\n0.024\n0.018\n0.337\n", "median of 0.024 would be below 1 ms. Set --unit"),
-        ("{\"code\":200,\"latency\":40000000}\n", "above an hour. Set --unit"),
         ("{\"code\":200,\"latency\":400000000}\n", "--unit"),
         ("wait,hold\n7,\n9,\n", "no hold times. Rows skipped: 2 (no value: 2)"),
         (
@@ -366,7 +416,7 @@ fn invalid_and_ambiguous_files_are_rejected_with_the_cause() {
 fn flags_select_the_column_and_the_unit() {
     let text = "a,B,hold_min\n1,2,3\n4,5 ms,6\n";
     for (column, unit, millis, described) in [
-        ("a", None, [1.0, 4.0], "ms (assumed; --unit overrides it)"),
+        ("a", None, [1.0, 4.0], "ms (from --unit)"),
         ("b", Some("s"), [2_000.0, 5.0], "given in the cell, otherwise s (from --unit)"),
         ("3", Some("us"), [0.003, 0.006], "us (from --unit)"),
     ] {

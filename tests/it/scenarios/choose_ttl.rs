@@ -239,9 +239,9 @@ fn the_verdict_states_column_unit_and_median() {
             "Column: \"Run time\". Unit: given in each cell. Median: 886 s.",
         ),
         (
-            &["--decimal-mark", "point"],
+            &["--decimal-mark", "point", "--unit", "ms"],
             "took\n2,500\n",
-            "Column: \"took\". Unit: ms (assumed; --unit overrides it). Median: 2.5 s.",
+            "Column: \"took\". Unit: ms (from --unit). Median: 2.5 s.",
         ),
         (
             &["--decimal-mark", "comma", "--unit", "s"],
@@ -297,7 +297,7 @@ fn bad_input_is_rejected_with_its_line_number() {
         (&["--holds", "-"], "a,b\n1,2\n", "1 \"a\", 2 \"b\". Select a column with --column"),
         (&["--holds", "-", "--column", "c"], "a,b\n1,2\n", "has no column \"c\""),
         (&["--holds", "-", "--unit", "days"], "1\n", "[possible values: ns, us, ms, s, min]"),
-        (&["--holds", "-"], "duration\n0.024\n0.018\n", "below 1 ms. Set --unit"),
+        (&["--holds", "-"], "duration\n4.45\n28\n", "no unit (column: \"duration\"). Set --unit"),
         (&["--holds", "-", "--decimal-mark", "dot"], "1\n", "[possible values: point, comma]"),
         (&["--column", "a"], "", "--holds <FILE>"),
         (&["--unit", "s", "--samples", "500"], "", "cannot be used with"),

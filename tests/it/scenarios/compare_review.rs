@@ -132,7 +132,7 @@ async fn every_format_has_the_command_and_no_secret() {
     let _: String =
         redis.send(&["ACL", "SETUSER", "shop", "on", ">hunter2", "~*", "&*", "+@all"]).await;
     let url = redis.url().replace("://", "://shop:hunter2@");
-    let file = holds("2\n");
+    let file = holds("2ms\n");
     let folder = tempfile::tempdir().unwrap();
     let load = ["compare", "--lock=atomic", "--rate", "20", "--duration=100ms", "--runs=1"];
     let mut command = command(&[&load[..], &["--redis-url", &url, "--html=a b.html"]].concat());

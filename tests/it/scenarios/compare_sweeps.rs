@@ -108,7 +108,7 @@ async fn every_strategy_draws_the_same_holds() {
 /// Half of the holds outlast the TTL, although their mean does not.
 #[tokio::test]
 async fn oversell_after_a_drawn_hold_fails_and_cannot_win() {
-    let file = holds("1\n380\n");
+    let file = holds("1ms\n380ms\n");
     let flags = ["compare", "--json", "--seed=7", "--runs=1", "--lock=safe,atomic", "--ttl=200ms"];
     let more = ["--rate=100", "--duration=60ms", "--holds", file.path().to_str().unwrap()];
     let (code, report) = read(&output(command(&[&flags[..], &more].concat())).await);
@@ -120,7 +120,7 @@ async fn oversell_after_a_drawn_hold_fails_and_cannot_win() {
 
 #[test]
 fn holds_above_the_limit_are_rejected() {
-    let file = holds("12\n20001\n");
+    let file = holds("12ms\n20001ms\n");
     let error = usage_error(&["compare", "--rate=1", "--holds", file.path().to_str().unwrap()]);
     assert!(error.contains("the limit is 20 s, but the file has 1 hold time above"), "{error}");
 }

@@ -85,7 +85,7 @@ pub(super) mod tests {
 
     /// 12 ms, but 1% take 800 ms.
     pub fn slow_tail() -> Holds {
-        let file = "12\n".repeat(99) + "800\n";
+        let file = "12ms\n".repeat(99) + "800ms\n";
         let times = locklab_hold_times::parse(file.as_bytes(), Default::default()).unwrap();
         Holds { name: String::new(), times }
     }
