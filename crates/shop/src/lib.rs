@@ -24,6 +24,7 @@
 pub mod audit;
 pub mod backends;
 pub mod bottleneck;
+mod fencing_counter;
 pub mod history;
 pub mod lock_free;
 pub mod measure;

@@ -62,7 +62,7 @@ const MUTATIONS: [Row; 20] = [
      script("tonumber(token) < tonumber(bar)", "tonumber(token) <= tonumber(bar)")),
     ("an older fencing token lowers the bar", Fenced, &[Pauses],
      script("if is_stale(token, ledger.bar) then return 0 end", "")),
-    ("fencing tokens do not grow", Fenced, &[Pauses], script("redis.call('INCR', KEYS[2])", "1")),
+    ("fencing tokens do not grow", Fenced, &[Pauses], script("redis.call('INCR', KEYS[1])", "1")),
     ("a vote does not look whether there was another", Redlock, &[], script("'NX', ", "")),
     ("a node forgets whatever it has voted for", Redlock, &[Network],
      script("if holder ~= ARGV[1] then return -1 end", "")),

@@ -287,7 +287,11 @@ async fn fencing_tokens_increase_across_grants() {
             last = token;
         }
     }
-    assert_eq!(redis.send::<i64>(&["TTL", "fence:p"]).await, -1, "their counter never expires");
+    assert_eq!(
+        redis.send::<i64>(&["TTL", "locklab:fence:p"]).await,
+        -1,
+        "their counter never expires"
+    );
 }
 
 /// Every ttl that Redis is told, at the grant and at renewals, is the one of the request, in

@@ -128,7 +128,7 @@ async fn cause_of_a_stalled_queue_is_logged() {
     let redis = Redis::start().await;
     let server = json(&["--redis-url", &redis.url()]);
     server.reset("p", 9).await;
-    let () = redis.send(&["SET", "fence:p", "no number"]).await;
+    let () = redis.send(&["SET", "locklab:fence:p", "no number"]).await;
     server.post("/purchase?product=p&lock=queue&wait=4s").await;
     let lines = warnings(server, "queue consumer failed").await;
     // The rate limit's window may restart meanwhile.

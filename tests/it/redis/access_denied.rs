@@ -383,7 +383,7 @@ async fn repeated_script_flushes_are_retried() {
 async fn rejection_halfway_is_not_a_clean_failure() {
     for (lock, deny, is_held) in [
         ("naive", "ACL SETUSER default -pexpire", true),
-        ("fenced", "SET fence:default letters", false),
+        ("fenced", "SET locklab:fence:default letters", false),
     ] {
         let harness = LockHarness::new(lock, RedisMode::Multiplexed).await;
         let () = harness.backends.redis.send(&deny.split(' ').collect::<Vec<_>>()).await;

@@ -100,7 +100,7 @@ async fn fenced_candidate_backs_off() {
     let manager = shop.leader_lock(harness.strategy).unwrap();
     let order = harness.order(&product);
     let since = Instant::now();
-    let elections = async || redis.send::<Option<u64>>(&["GET", "fence:default"]).await;
+    let elections = async || redis.send::<Option<u64>>(&["GET", "locklab:fence:default"]).await;
     tokio::select! {
         ended = shop.lead(&manager, &order, |_| {}) => panic!("{ended:?}"),
         () = until("it was elected five times", async || elections().await >= Some(5)) => {}

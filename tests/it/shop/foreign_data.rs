@@ -41,7 +41,7 @@ async fn a_reset_replaces_no_key_without_a_ledger() {
         let () = redis.send(&["DEL", key]).await;
     }
     // A fencing counter outlives its product.
-    let () = redis.send(&["SET", "fence:p", "7"]).await;
+    let () = redis.send(&["SET", "locklab:fence:p", "7"]).await;
     server.reset("p", 1).await;
 }
 
@@ -76,6 +76,30 @@ async fn purchases_change_no_foreign_key() {
     until("the expiry is extended", async || !state(&redis, "ledger:default").await.1).await;
     server.reset("default", 1).await;
     assert_eq!(states().await, before);
+}
+
+#[tokio::test]
+async fn fencing_tokens_stay_above_a_counter_that_is_only_read() {
+    let (redis, server) = Redis::with_server(&[]).await;
+    server.reset("p", 99).await;
+    let mut last = 0;
+    for (counter, floor) in
+        [("41", 41), ("300000000", 300_000_000), ("7", 7), ("gate", 0), ("1e300", 0)]
+    {
+        let () = redis.send(&["SET", "fence:p", counter]).await;
+        for query in ["", "&mistake=get-then-set"] {
+            let reply =
+                server.post(&format!("/purchase?product=p&lock=fenced&ttl=60s{query}")).await;
+            let token = reply.assert_outcome("sold").json["fencing_token"].as_u64().unwrap();
+            assert_eq!(token, last.max(floor) + 1, "{counter}{query}");
+            last = token;
+        }
+        assert_eq!(redis.send::<String>(&["GET", "fence:p"]).await, counter);
+    }
+    let () = redis.send(&["SET", "fence:default", "41"]).await;
+    let reply = server.post("/purchase?lock=queue&wait=60s").await.assert_outcome("sold");
+    assert!(reply.json["fencing_token"].as_u64() > Some(41), "{}", reply.text);
+    assert_eq!(redis.send::<String>(&["GET", "fence:default"]).await, "41");
 }
 
 #[tokio::test]

@@ -9,13 +9,7 @@ use super::mysql_lock::MySqlNamedLock;
 #[cfg(feature = "postgres")]
 use super::postgres_advisory::Advisory;
 #[cfg(feature = "redis")]
-use super::{
-    fenced::{FencedLock, RenewedLock},
-    layered::LayeredLock,
-    naive::NaiveLock,
-    safe::SafeLock,
-    watchdog::WatchdogLock,
-};
+use super::{layered::LayeredLock, naive::NaiveLock, safe::SafeLock, watchdog::WatchdogLock};
 #[cfg(feature = "redis")]
 use crate::clients::redis::RedisClient;
 #[cfg(any(feature = "mysql", feature = "postgres"))]
@@ -40,13 +34,6 @@ pub fn safe(redis: Arc<RedisClient>) -> Arc<dyn Lock> {
 #[must_use]
 pub fn watchdog(redis: Arc<RedisClient>) -> Arc<dyn Lock> {
     Arc::new(WatchdogLock::new(redis))
-}
-
-/// The lock of [`fenced`](super::fenced), which is renewed or not.
-#[cfg(feature = "redis")]
-#[must_use]
-pub fn fenced(redis: Arc<RedisClient>, is_renewed: bool) -> Arc<dyn Lock> {
-    if is_renewed { Arc::new(RenewedLock::new(redis)) } else { Arc::new(FencedLock::new(redis)) }
 }
 
 /// The lock of `layered`.

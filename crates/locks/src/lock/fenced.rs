@@ -96,6 +96,5 @@ impl<const RENEWED: bool> KeyLockVariant for Fenced<RENEWED> {
 /// The lock of `fenced`.
 pub type FencedLock = KeyLock<Fenced<false>>;
 
-/// The `fenced` lock, renewed like `watchdog`. For long-lived holders, such as an elected leader or
-/// the consumer of `queue`.
+/// The `fenced` lock, renewed like `watchdog`. For long-lived holders, such as an elected leader.
 pub type RenewedLock = KeyLock<Fenced<true>>;

@@ -5,6 +5,7 @@ use std::sync::{Arc, atomic::Ordering};
 use super::{Shop, lock_scope};
 use crate::{
     backends::Backends,
+    fencing_counter,
     lock_free::{Dependencies, LockFreeStrategy},
     product::Product,
     registry::definition::Constructor,
@@ -12,7 +13,7 @@ use crate::{
 };
 use locklab_locks::{
     lease::{manager::LockManager, metrics::LeaseMetrics},
-    lock::{Lock, constructors, safe::lock_key},
+    lock::{Lock, safe::lock_key},
     metrics::{NOWHERE, Registry},
 };
 
@@ -86,7 +87,7 @@ impl Dependencies<'_> {
     /// Builds the lock of `fenced` with renewal, for leaders.
     #[must_use]
     pub fn renewed_fenced(&self) -> Arc<LockManager> {
-        let lock = constructors::fenced(Arc::clone(&self.backends.redis), true);
+        let lock = fencing_counter::renewed_lock(&self.backends.redis);
         self.lock_manager(lock, self.lease_metrics(StrategyId::Fenced))
     }
 

@@ -2,21 +2,18 @@
 //!
 //! `locklab_locks::lock::fenced` has the algorithm and its guarantees.
 
-use std::sync::Arc;
-
 use super::common::FENCED_STEPS;
 use crate::{
+    fencing_counter,
     registry::definition::{Constructor, Definition},
     strategy::{
         Exclusion, Expected,
         commands::{FENCE, FENCED_WRITE, READ},
     },
 };
-use locklab_locks::lock::constructors;
 
 pub(super) fn definition() -> Definition {
-    let build =
-        Constructor::Lock(|backends| Ok(constructors::fenced(Arc::clone(&backends.redis), false)));
+    let build = Constructor::Lock(|backends| Ok(fencing_counter::lock(&backends.redis)));
     Definition::new("fenced", Exclusion::Lease, build)
         .expected(Expected::ExactAlways)
         .steps(FENCED_STEPS)

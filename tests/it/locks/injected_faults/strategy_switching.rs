@@ -107,7 +107,7 @@ async fn a_token_without_an_issuer_fences_all_locks() {
     let lab = open(&backends).await;
     let stock = lab.shop().stock(Store::Redis).unwrap();
     let register_old_token = async |product: &Product| {
-        let token: u64 = backends.redis.send(&["INCR", &format!("fence:{product}")]).await;
+        let token: u64 = backends.redis.send(&["INCR", &format!("locklab:fence:{product}")]).await;
         let generation = stock.generation(product).await.unwrap().unwrap();
         let ledger = format!("ledger:{product}");
         let _: u64 = backends.redis.send(&["HSET", &ledger, "bar", &token.to_string()]).await;

@@ -55,7 +55,7 @@ async fn reply_is_retained_while_its_ticket_can_be_redelivered() {
         redis.release("p").await;
         other.post(BUY).await.assert_outcome("sold");
         until("its reply is deleted", async || keys(&redis, "answer:*").await == 2).await;
-        let () = redis.send(&["INCR", "fence:p"]).await;
+        let () = redis.send(&["INCR", "locklab:fence:p"]).await;
         server.signal(Signal::SIGCONT);
     };
     server.post_while(BUY, elections).await.assert_outcome("sold");

@@ -15,6 +15,7 @@ use tokio_util::{sync::CancellationToken, task::TaskTracker};
 
 use super::tickets::{Head, Ticket, Tickets};
 use crate::{
+    fencing_counter,
     history::{
         EventKind,
         recorder::{OrderRecorder, Recorder},
@@ -46,7 +47,7 @@ use locklab_locks::{
         release::OrphanCause,
         renewal::HOLD_TTLS_MAX,
     },
-    lock::{ReleaseOutcome, constructors},
+    lock::ReleaseOutcome,
     step::Step,
     wait::{RetryOptions, RetryPolicy},
 };
@@ -100,7 +101,7 @@ impl Consumers {
     #[must_use]
     pub fn new(dependencies: &Dependencies<'_>, tickets: Tickets) -> Arc<Self> {
         let redis = &dependencies.backends.redis;
-        let lock = constructors::fenced(Arc::clone(redis), true);
+        let lock = fencing_counter::renewed_lock(redis);
         Arc::new(Self {
             manager: lock_scope::tagged(LockManager::new(
                 lock,

@@ -10,6 +10,7 @@ use tokio::time::{Duration, Instant};
 
 use super::redis_clock::RedisClock;
 use crate::{
+    fencing_counter,
     order::Order,
     product::Product,
     run_id::RunId,
@@ -312,7 +313,9 @@ impl Tickets {
         let key = &ticket.key;
         let delivered = (!ticket.faults.is_empty()).then(|| self.delivered(key));
         let mut acknowledge = ScriptCall::of(&ACKNOWLEDGE, 3 + usize::from(delivered.is_some()));
-        acknowledge.arg(self.redis.key("fence:", &key.product)).arg(self.queue(&key.product));
+        acknowledge
+            .arg(fencing_counter::key(&self.redis, key.product.as_str()))
+            .arg(self.queue(&key.product));
         acknowledge.arg(answer_key(&self.redis, key)).arg(delivered);
         acknowledge.arg(token).arg(&entry.0);
         self.redis.script::<i64>(Op::Answer, &acknowledge).await.map(drop)

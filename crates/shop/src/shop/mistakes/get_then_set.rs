@@ -5,7 +5,7 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use tokio::time::{self, Duration, Instant};
 
-use crate::{order::Order, registry::Definition, stock::redis::refused};
+use crate::{fencing_counter, order::Order, registry::Definition, stock::redis::refused};
 use locklab_locks::{
     clients::{metrics::Op, redis::RedisClient, subscription::Subscription},
     error::BackendError,
@@ -56,9 +56,8 @@ impl Lock for GetThenSet {
         Wait::Fault.label(time::sleep(self.gap)).await;
         let mut grant = Grant::until(Instant::now() + claim.ttl);
         if self.strategy.has_fencing_token() {
-            let mut incr = redis::cmd("INCR");
-            incr.arg(self.redis.key("fence:", &claim.name));
-            grant.fencing_token = Some(self.redis.command(Op::Acquire, &incr).await?);
+            let token = fencing_counter::issue(&self.redis, claim.name.as_str()).await?;
+            grant.fencing_token = Some(token);
         }
         let mut set = redis::cmd("SET");
         set.arg(&key).arg(claim.token.as_str()).arg("PX").arg(claim.ttl_ms());
