@@ -355,6 +355,13 @@ pub trait Lock: Waitable {
         self.release(claim).await
     }
 
+    /// Ends a claim's lease for an operator. It frees no other holder, even if [`Self::release`]
+    /// would.
+    #[doc(hidden)]
+    async fn release_checked(&self, claim: &Claim) -> Result<ReleaseOutcome, BackendError> {
+        self.release(claim).await
+    }
+
     /// Simulates the side effects of a process crash, such as closing the holder's connection.
     /// Called by fault injection. Does nothing for most locks.
     #[doc(hidden)]

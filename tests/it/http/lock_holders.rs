@@ -98,6 +98,36 @@ async fn unresponsive_lock_service_is_reported() {
     assert!(listing["unseen"][0]["strategies"].to_string().contains("\"safe\""), "{listing}");
 }
 
+/// Each takes a second. In turns, they would outlast the timeout of their requests.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn listings_do_not_queue_behind_a_paused_lock_service() {
+    use crate::support::{backends::Backends, etcd_server::Etcd};
+
+    let backends =
+        Backends { etcd: Etcd::start(1).await, ..Backends::redis_only(Redis::start().await) };
+    let server = backends.server(&["--etcd-timeout=60s"]);
+    server.wait_until_available("etcd").await;
+    backends.etcd.signal(0, nix::sys::signal::Signal::SIGSTOP);
+    let listings = (0..200).map(|_| server.get("/locks?product=p"));
+    for listing in futures_util::future::join_all(listings).await {
+        assert!(listing.json["unseen"].to_string().contains("etcd"), "{}", listing.text);
+    }
+}
+
+#[tokio::test]
+async fn a_listing_of_no_product_says_that_it_checked_nothing() {
+    let (redis, server) = Redis::with_server(&[]).await;
+    let () = redis.send(&["SET", "lock:p", "from before the start"]).await;
+    let page = server.request(Method::GET, "/locks").header(ACCEPT, "text/html");
+    let page = server.exchange(page).await.text;
+    assert!(
+        page.contains("No locks were checked") && !page.contains("No locks are held"),
+        "{page}"
+    );
+}
+
 /// Waits until an order has the lock of a product, and gives its id.
 async fn holder(server: &Server, product: &str) -> String {
     let mut lock = Value::Null;

@@ -5,6 +5,7 @@ mod bad_input;
 #[cfg(feature = "slow-tests")]
 mod bottlenecks;
 mod causes;
+mod clearing_locks;
 mod client_disconnect;
 mod failure_reasons;
 mod heavy_load;

@@ -8,7 +8,9 @@ use tokio::{
     process::{Child, Command},
 };
 
-use crate::support::{locklab_server::Server, polling::until, repository::ROOT};
+use crate::support::{
+    backends::Backends, locklab_server::Server, polling::until, repository::ROOT,
+};
 
 /// The listed locks, once the listing is complete. It omits a lock service that takes over a
 /// second.
@@ -42,4 +44,38 @@ pub async fn redis_py(url: &str, lock: &str) -> Child {
     let mut stdout = BufReader::new(client.stdout.take().unwrap()).lines();
     assert_eq!(stdout.next_line().await.unwrap().as_deref(), Some("held"));
     client
+}
+
+/// Runs a `clear_command` of `/locks`, with the address of each backend added.
+pub async fn run_clear_command(backends: &Backends, command: &str) {
+    let mut script = match command.split(' ').next().unwrap() {
+        "redis-cli" => {
+            let nodes = command.contains("Redlock").then_some(&backends.nodes[..]);
+            let nodes = nodes.unwrap_or(std::slice::from_ref(&backends.redis));
+            let calls =
+                nodes.iter().map(|it| format!("command redis-cli -u '{}' \"$@\";", it.url()));
+            format!("redis-cli() {{ {} }}", calls.collect::<String>())
+        }
+        "zkCli.sh" => format!(
+            "zkCli.sh() {{ /usr/share/zookeeper/bin/zkCli.sh -server '{}' \"$@\" || true; }}",
+            backends.zookeeper.hosts
+        ),
+        "psql" => format!("psql() {{ command psql '{}' \"$@\"; }}", backends.postgres.url),
+        "mysql" => {
+            let url = reqwest::Url::parse(&backends.mysql.url).unwrap();
+            format!(
+                "mysql() {{ command mysql -h 127.0.0.1 -P {} -u '{}' --password='{}' \"$@\"; }}",
+                url.port().unwrap(),
+                url.username(),
+                url.password().unwrap_or_default(),
+            )
+        }
+        _ => format!(
+            "etcdctl() {{ command etcdctl --endpoints '{}' \"$@\"; }}",
+            backends.etcd.endpoints()
+        ),
+    };
+    script += &format!("\n{command}");
+    let output = Command::new("bash").arg("-c").arg(script).output().await.unwrap();
+    assert!(output.status.success(), "{command}: {output:?}");
 }

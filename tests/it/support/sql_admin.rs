@@ -150,6 +150,11 @@ pub struct ForeignSession {
 
 impl ForeignSession {
     pub async fn release(mut self) {
+        self.unlock().await;
+    }
+
+    /// Releases the lock, and stays connected.
+    pub async fn unlock(&mut self) {
         match &mut self.session {
             Session::Postgres(session) => {
                 session.execute("SELECT pg_advisory_unlock_all()").await.map(|_| ()).unwrap();

@@ -7,16 +7,13 @@ use nix::{
     sys::signal::{self, Signal},
     unistd::Pid,
 };
-use reqwest::Url;
 use serde_json::Value;
-use tokio::{
-    process::Command,
-    time::{self, Duration},
-};
+use tokio::time::{self, Duration};
 
 use crate::support::{
     backends::Backends,
     browser::Browser,
+    foreign_holder::run_clear_command,
     held_purchase::hold_at,
     locklab_server::{Reply, Server},
     polling::until,
@@ -87,24 +84,6 @@ async fn an_outdated_page_does_not_clear_the_next_holder() {
     assert!(redis.is_locked("default").await);
 }
 
-/// Shell functions that give each client the address of its backend.
-fn clients(backends: &Backends) -> String {
-    let mysql = Url::parse(&backends.mysql.url).unwrap();
-    format!(
-        "redis-cli() {{ command redis-cli -u '{}' \"$@\"; }}
-         etcdctl() {{ command etcdctl --endpoints '{}' \"$@\"; }}
-         zkCli.sh() {{ /usr/share/zookeeper/bin/zkCli.sh -server '{}' \"$@\"; }}
-         mysql() {{ command mysql -h 127.0.0.1 -P {} -u '{}' --password='{}' \"$@\"; }}
-         set -e\n",
-        backends.redis.url(),
-        backends.etcd.endpoints(),
-        backends.zookeeper.hosts,
-        mysql.port().unwrap(),
-        mysql.username(),
-        mysql.password().unwrap_or_default(),
-    )
-}
-
 /// Each lock is also the name of its product. Locks that end with a session are stuck after a minute.
 #[tokio::test]
 #[ignore = "slow"]
@@ -119,7 +98,7 @@ async fn the_command_for_a_foreign_stuck_lock_frees_it() {
     }
     backends.redis.send::<()>(&["SET", "lock:safe", "another holder"]).await;
     backends.etcd.connect().await.put("locklab/etcd/another", "", None).await.unwrap();
-    let node = backends.zookeeper.contend("zookeeper", "another-lock-").await;
+    backends.zookeeper.contend("zookeeper", "another-lock-").await;
     let _session = admin.foreign_session("mysql-lock").await;
     let buy = |lock| post(format!("{first}/purchase?product={lock}&lock={lock}&ttl=60s"));
     for lock in locks {
@@ -136,11 +115,7 @@ async fn the_command_for_a_foreign_stuck_lock_frees_it() {
         browser.click(&format!("#locks a[href$='={lock}#lock-actions']")).await;
         browser.wait_for_text("Stop the holder first", true).await;
         let command = browser.texts(".force code:not(p code)").await.concat();
-        let command = command.replace("NODE", node.rsplit('/').next().unwrap());
-        let output =
-            Command::new("bash").arg("-c").arg(clients(backends) + command.as_str()).output();
-        let output = output.await.unwrap();
-        assert!(output.status.success(), "{command}: {output:?}");
+        run_clear_command(backends, &command).await;
         browser.wait_for_text("No locks are held", true).await;
         buy(lock).await.assert_outcome("sold");
     }

@@ -94,6 +94,21 @@ pub trait Holders: Send + Sync {
     /// # Cancellation
     /// Safe: nothing is changed.
     async fn held(&self, names: &[Name]) -> Result<Vec<Option<Holder>>, BackendError>;
+
+    /// A shell command that frees the lock if `owner` holds it, and otherwise does nothing. It does
+    /// not reveal a token. `None` if there is no such command, or `owner` has lost the lock.
+    ///
+    /// # Errors
+    /// The backend request failed.
+    async fn clear_command(&self, _: &Name, _: &Owner) -> Result<Option<String>, BackendError> {
+        Ok(None)
+    }
+}
+
+/// Quotes text as one word of a POSIX shell.
+#[cfg(any(feature = "etcd", feature = "redis", feature = "zookeeper"))]
+pub(super) fn shell_word(text: &str) -> String {
+    format!("'{}'", text.replace('\'', r"'\''"))
 }
 
 /// The maximum number of names per lookup. etcd allows 128 operations per request.

@@ -214,6 +214,14 @@ impl SessionLockSql for MySqlNamedLock {
         format!("GET_LOCK('{name}')")
     }
 
+    fn clear_command(name: &String, session: i64) -> Option<String> {
+        // A name has no character that a shell or SQL would interpret.
+        Some(format!(
+            "mysql -e \"SET @clear = IF(IS_USED_LOCK('{name}') = {session}, 'KILL {session}', \
+             'DO 0'); PREPARE clear FROM @clear; EXECUTE clear\""
+        ))
+    }
+
     async fn look(
         session: &mut Session,
         names: &[String],

@@ -16,7 +16,7 @@ use std::sync::LazyLock;
 use redis::Script;
 use tokio::time::Instant;
 
-use super::safe::{KeyLock, KeyLockVariant, lock_key, released_channel};
+use super::safe::{KeyLock, KeyLockVariant, Safe, lock_key, released_channel};
 use crate::{
     clients::{
         metrics::Op,
@@ -86,6 +86,14 @@ impl KeyLockVariant for Naive {
     /// Does nothing, because `naive` cannot tell its own lock from another holder's.
     async fn undo(_: &RedisClient, _: &str, _: &Claim) -> Result<ReleaseOutcome, BackendError> {
         Ok(ReleaseOutcome::Unknown)
+    }
+
+    async fn release_checked(
+        redis: &RedisClient,
+        name: &str,
+        claim: &Claim,
+    ) -> Result<ReleaseOutcome, BackendError> {
+        Safe::release(redis, name, claim).await
     }
 }
 

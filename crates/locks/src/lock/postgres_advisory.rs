@@ -163,6 +163,13 @@ impl SessionLockSql for Advisory {
         format!("pg_advisory_lock({key})")
     }
 
+    fn clear_command(key: &i64, session: i64) -> Option<String> {
+        Some(format!(
+            "psql -c \"SELECT pg_terminate_backend(pid) FROM pg_locks WHERE pid = {session} \
+             AND locktype = 'advisory' AND objsubid = 1 AND granted AND {KEY} = {key}\""
+        ))
+    }
+
     async fn look(
         session: &mut Session,
         keys: &[i64],

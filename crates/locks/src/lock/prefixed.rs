@@ -116,6 +116,10 @@ impl Lock for Prefixed {
         self.lock.undo(&self.claim(claim)).await
     }
 
+    async fn release_checked(&self, claim: &Claim) -> Result<ReleaseOutcome, BackendError> {
+        self.lock.release_checked(&self.claim(claim)).await
+    }
+
     fn crash(&self, claim: &Claim) {
         self.lock.crash(&self.claim(claim));
     }
@@ -174,5 +178,14 @@ impl Holders for Prefixed {
             Some(holders) => holders.held(&names).await,
             None => Ok(vec![None; names.len()]),
         }
+    }
+
+    async fn clear_command(
+        &self,
+        name: &Name,
+        owner: &Owner,
+    ) -> Result<Option<String>, BackendError> {
+        let Some(holders) = self.lock.holders() else { return Ok(None) };
+        holders.clear_command(&self.name(name), owner).await
     }
 }

@@ -58,7 +58,7 @@ use crate::{
     error::BackendError,
     lock::{
         Attempt, Claim, Eviction, Grant, Lock, ReleaseOutcome,
-        holders::{Expiry, Holder, Holders, Owner},
+        holders::{Expiry, Holder, Holders, Owner, shell_word},
     },
     name::Name,
     token::Tag,
@@ -130,6 +130,19 @@ static READ_HOLDERS: LazyLock<Script> = LazyLock::new(|| {
         ",
     )
 });
+
+/// KEYS: lock. Returns its value, which may not be text, and the SHA-1 of that.
+static READ_DIGEST: LazyLock<Script> = LazyLock::new(|| {
+    Script::new(
+        "local value = redis.call('GET', KEYS[1]) or '' return {value, redis.sha1hex(value)}",
+    )
+});
+
+/// The script of [`clear_command`]. KEYS: lock. ARGV: the SHA-1 of the holder's token.
+const DELETE_BY_DIGEST: &str = r#"return redis.sha1hex(redis.call("GET", KEYS[1]) or "") == ARGV[1] and redis.call("DEL", KEYS[1]) or 0"#;
+
+/// A shorter value, such as `1` or `locked`, may be that of the next holder too.
+const UNIQUE_TOKEN_MIN: usize = 8;
 
 /// The key that any SET-NX-PX library uses for a lock of this name, after the prefix. In a cluster,
 /// the name is in braces.
@@ -211,6 +224,24 @@ pub(super) async fn held(
     Ok(held.into_iter().map(holder).collect())
 }
 
+/// A command that deletes the lock while its value is that of `owner`. It compares their SHA-1,
+/// because the token itself would let any reader release the lock.
+pub(super) async fn clear_command(
+    redis: &RedisClient,
+    name: &str,
+    owner: &Owner,
+) -> Result<Option<String>, BackendError> {
+    let Owner::Token(token) = owner else { return Ok(None) };
+    let mut digest = ScriptCall::of(&READ_DIGEST, 1);
+    digest.arg(lock_key(redis, name));
+    let (value, digest): (Vec<u8>, String) = redis.script(Op::Look, &digest).await?;
+    let is_unique = value.len() >= UNIQUE_TOKEN_MIN;
+    Ok((is_unique && String::from_utf8_lossy(&value) == *token).then(|| {
+        let key = shell_word(&lock_key(redis, name).to_string());
+        format!("redis-cli EVAL {} 1 {key} {digest}", shell_word(DELETE_BY_DIGEST))
+    }))
+}
+
 /// The customization points of a Redis key lock. The defaults implement `safe`. Each function
 /// receives the name that [`Self::called`] returns.
 pub trait KeyLockVariant: Send + Sync + 'static {
@@ -277,6 +308,16 @@ pub trait KeyLockVariant: Send + Sync + 'static {
     ) -> impl Future<Output = Result<ReleaseOutcome, BackendError>> + Send {
         Self::release(redis, name, claim)
     }
+
+    /// See [`Lock::release_checked`].
+    #[doc(hidden)]
+    fn release_checked(
+        redis: &RedisClient,
+        name: &str,
+        claim: &Claim,
+    ) -> impl Future<Output = Result<ReleaseOutcome, BackendError>> + Send {
+        Self::release(redis, name, claim)
+    }
 }
 
 /// A lock stored as a Redis key. Its release wakes a waiter through pub/sub.
@@ -319,6 +360,10 @@ impl<V: KeyLockVariant> Lock for KeyLock<V> {
 
     async fn undo(&self, claim: &Claim) -> Result<ReleaseOutcome, BackendError> {
         V::undo(&self.redis, &V::called(&claim.name), claim).await
+    }
+
+    async fn release_checked(&self, claim: &Claim) -> Result<ReleaseOutcome, BackendError> {
+        V::release_checked(&self.redis, &V::called(&claim.name), claim).await
     }
 
     async fn clear(&self, name: &Name) -> Result<(), BackendError> {
@@ -364,6 +409,14 @@ impl<V: KeyLockVariant> Holders for KeyLock<V> {
 
     async fn held(&self, names: &[Name]) -> Result<Vec<Option<Holder>>, BackendError> {
         held(&self.redis, names.iter().map(V::called)).await
+    }
+
+    async fn clear_command(
+        &self,
+        name: &Name,
+        owner: &Owner,
+    ) -> Result<Option<String>, BackendError> {
+        clear_command(&self.redis, &V::called(name), owner).await
     }
 }
 

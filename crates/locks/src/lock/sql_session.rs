@@ -89,6 +89,11 @@ pub trait SessionLockSql: Send + Sync {
     /// The lock's name in the database, for display.
     fn called(key: &Self::Key) -> String;
 
+    /// A shell command that ends this session if it holds the lock.
+    fn clear_command(_key: &Self::Key, _session: i64) -> Option<String> {
+        None
+    }
+
     /// Who holds each of these locks, in their order.
     ///
     /// # Errors
@@ -239,6 +244,8 @@ pub struct SessionLock<W> {
     /// The sessions that wait in the database's queue, by the claim's token. The database may
     /// notice late that their connection has gone.
     waiting: Mutex<HashMap<String, Waiting>>,
+    /// Lookups of holders take turns, because each needs a connection that purchases need too.
+    lookup: tokio::sync::Mutex<()>,
     dialect: std::marker::PhantomData<fn() -> W>,
 }
 
@@ -251,6 +258,7 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
             client,
             held: Mutex::default(),
             waiting: Mutex::default(),
+            lookup: tokio::sync::Mutex::default(),
             dialect: std::marker::PhantomData,
         }
     }
@@ -421,6 +429,7 @@ impl<W: SessionLockSql + 'static> Holders for SessionLock<W> {
 
     async fn held(&self, names: &[Name]) -> Result<Vec<Option<Holder>>, BackendError> {
         let keys: Vec<W::Key> = names.iter().map(W::key).collect();
+        let _turn = self.lookup.lock().await;
         let mut session = self.client.admin_session().await?;
         let found = W::look(&mut session, &keys).await?;
         let holder = |found: Option<SessionHolder>| {
@@ -428,5 +437,14 @@ impl<W: SessionLockSql + 'static> Holders for SessionLock<W> {
             Some(Holder { owner: Owner::Session(session), ends: Expiry::WithHolder, queue })
         };
         Ok(found.into_iter().map(holder).collect())
+    }
+
+    async fn clear_command(
+        &self,
+        name: &Name,
+        owner: &Owner,
+    ) -> Result<Option<String>, BackendError> {
+        let Owner::Session(id) = owner else { return Ok(None) };
+        Ok(W::clear_command(&W::key(name), *id))
     }
 }

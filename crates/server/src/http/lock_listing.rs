@@ -8,14 +8,14 @@ use tokio::time::Duration;
 use utoipa::ToSchema;
 
 use crate::http::multi_process::{Fleet, LOCAL_SERVER, forward::PROCESS_SCOPE};
-use locklab_locks::lock::holders::{Expiry, Owner};
+use locklab_locks::lock::holders::Expiry;
 use locklab_shop::{
     product::Product,
     shop::{
         Shop,
         lock_holders::{HeldLock, HolderKind, LockListing, LookupFailure},
     },
-    strategy::{StrategyId, server::Backend},
+    strategy::StrategyId,
 };
 
 /// The timeout for one server's listing, which may wait for several lookups of a second each.
@@ -69,7 +69,8 @@ pub struct LockReply {
     pub waiting: u32,
     /// The number of waiters in the backend's queue, across all instances; null if unknown.
     pub queue: Option<u64>,
-    /// The backend's command that frees the lock regardless of owner; null if none is known.
+    /// A shell command that frees the lock only while this holder has it. It is null for a running
+    /// order, which `POST /locks` revokes, and if the backend cannot tell this holder from the next.
     pub clear_command: Option<String>,
 }
 
@@ -87,7 +88,9 @@ pub enum EndsKind {
 
 impl From<&HeldLock> for LockReply {
     fn from(held: &HeldLock) -> Self {
-        let HeldLock { product, name, holder, kind, holding, waiting, strategy, strategies } = held;
+        let HeldLock {
+            product, name, holder, kind, holding, waiting, strategy, strategies, ..
+        } = held;
         let (ends, left_ms) = match holder.ends {
             Expiry::After(remaining) => (EndsKind::Ttl, Some(remaining.as_millis() as u64)),
             Expiry::WithHolder => (EndsKind::Connection, None),
@@ -109,31 +112,9 @@ impl From<&HeldLock> for LockReply {
             left_ms,
             waiting: *waiting,
             queue: holder.queue,
-            clear_command: clear_command(held),
+            clear_command: held.clear_command.clone(),
         }
     }
-}
-
-/// The command that frees a lock, and leaves its waiters in the backend's queue.
-fn clear_command(held: &HeldLock) -> Option<String> {
-    let strategy = held.strategies.first()?.definition();
-    strategy.lock_service().filter(|_| strategy.own_backend.is_none())?;
-    let name = format!("'{}'", held.name.replace('\'', r"'\''"));
-    Some(match (strategy.backend, &held.holder.owner) {
-        (Backend::Redis, _) => format!("redis-cli DEL {name}"),
-        (Backend::Redlock, _) => format!("redis-cli DEL {name} # on every Redlock node"),
-        (Backend::Etcd, _) => format!(
-            "etcdctl del \"$(etcdctl get --prefix {name} --sort-by=CREATE --limit=1 --keys-only)\""
-        ),
-        (Backend::ZooKeeper, _) => format!(
-            "zkCli.sh ls {name}\nzkCli.sh delete {name}/NODE # the node with the lowest number"
-        ),
-        (Backend::Postgres, Owner::Session(id)) => {
-            format!("psql -c 'SELECT pg_terminate_backend({id})'")
-        }
-        (Backend::MySql, Owner::Session(id)) => format!("mysql -e 'KILL {id}'"),
-        _ => return None,
-    })
 }
 
 impl LockReply {

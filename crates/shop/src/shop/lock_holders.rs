@@ -41,6 +41,8 @@ pub struct HeldLock {
     pub holding: Option<LeaseOwner>,
     /// How many requests on this instance wait for the lock.
     pub waiting: u32,
+    /// A shell command that frees the lock from this holder only, if the holder is unattended.
+    pub clear_command: Option<String>,
 }
 
 /// Who holds a lock.
@@ -58,6 +60,14 @@ pub enum HolderKind {
     LeftBehind,
     /// An unknown client: another instance, or another program.
     Foreign,
+}
+
+impl HolderKind {
+    /// Whether no running purchase of this server will release the lock.
+    #[must_use]
+    pub fn is_unattended(self) -> bool {
+        matches!(self, Self::LeftBehind | Self::Foreign)
+    }
 }
 
 /// Locks whose holders could not be read.
@@ -138,16 +148,12 @@ impl Shop {
         })
     }
 
-    /// Returns the holders of a product's locks. Calls are serialized, because lock services may
-    /// need a connection for this that purchases need as well.
+    /// Returns the holders of a product's locks.
     ///
     /// # Cancellation
     /// Safe: nothing is changed.
     pub fn list_locks_of<'a>(&'a self, product: &'a Product) -> BoxFuture<'a, LockListing> {
-        Box::pin(async move {
-            let _guard = self.last_snapshot.lock().await;
-            self.snapshot(vec![product.clone()]).await
-        })
+        Box::pin(self.snapshot(vec![product.clone()]))
     }
 
     /// Returns the holders of one strategy's locks, and the lookups that failed. No other lock
@@ -157,7 +163,6 @@ impl Shop {
         strategy: StrategyId,
         products: &[Product],
     ) -> (Vec<HeldLock>, Vec<LookupFailure>) {
-        let _guard = self.last_snapshot.lock().await;
         match self.groups().into_iter().find(|group| group.strategies.contains(&strategy)) {
             Some(group) => group.snapshot(self, products).await,
             None => Default::default(),
@@ -177,6 +182,10 @@ impl Shop {
         let groups = self.groups();
         let snapshots = groups.iter().map(|group| async {
             let (mut held, unseen) = group.snapshot(self, &products).await;
+            let commands = held.iter_mut().map(async |lock| {
+                lock.clear_command = group.clear_command(&lock.product, lock).await;
+            });
+            join_all(commands).await;
             // A lock service that has just failed is not asked again.
             if unseen.is_empty() {
                 held.extend(group.buyer_locks(self, &products).await);
@@ -277,18 +286,28 @@ impl LockGroup<'_> {
         let names: Vec<_> = buyers.iter().map(|buyer| buyer.name.clone()).collect();
         let mut held = Vec::new();
         for names in names.chunks(NAMES_MAX) {
-            let found = self.query_holders(names, &mut QueryErrors::new()).await;
-            held.extend(found.into_iter().filter_map(|(name, holder)| {
-                let buyer = buyers.iter().find(|buyer| buyer.name == *name)?;
+            for (name, holder) in self.query_holders(names, &mut QueryErrors::new()).await {
+                let Some(buyer) = buyers.iter().find(|buyer| buyer.name == *name) else { continue };
                 let mut listed = self.held(shop, name, holder, &[]);
-                listed.product = buyer.products.iter().find(|it| products.contains(it))?.clone();
+                let Some(product) = buyer.products.iter().find(|it| products.contains(it)) else {
+                    continue;
+                };
+                listed.product = product.clone();
                 listed.kind =
                     if buyer.is_left { HolderKind::LeftBehind } else { HolderKind::Order };
                 listed.strategies = self.listed(Some(buyer.strategy));
-                Some(listed)
-            }));
+                listed.clear_command = self.clear_command(name, &listed).await;
+                held.push(listed);
+            }
         }
         held
+    }
+
+    /// A running order gets no command: its database session or its token may serve the next order.
+    async fn clear_command(&self, name: &Product, lock: &HeldLock) -> Option<String> {
+        let holders = self.manager.lock().holders().filter(|_| lock.kind.is_unattended())?;
+        let command = holders.clear_command(name, &lock.holder.owner);
+        time::timeout(QUERY_TIMEOUT, command).await.ok()?.ok()?
     }
 
     /// Asks the lock service who holds the locks of these products. Returns those that are held,
@@ -352,6 +371,7 @@ impl LockGroup<'_> {
             holding,
             holder,
             waiting,
+            clear_command: None,
         }
     }
 }

@@ -36,8 +36,8 @@ impl Shop {
             let StrategyImpl::Lock(manager) = &self.strategies[strategy] else {
                 return Ok(None);
             };
-            // A lease that was left behind may be long gone, and `naive` would release the next
-            // holder's.
+            // A lease that was left behind may be long gone, and a custom lock may release the
+            // next holder's.
             if let Some(holders) = manager.lock().holders().filter(|_| owner.is_left) {
                 let holder = holders.held(std::slice::from_ref(product)).await?.pop().flatten();
                 if holder.is_none_or(|it| Some(it.owner) != holders.owner(&owner.token)) {
@@ -56,7 +56,7 @@ impl Shop {
             };
             let mut recorder = self.recorder.attach(strategy, &order_id, None, [product]);
             let since_ns = recorder.now();
-            let release = manager.lock().release(&claim).await?;
+            let release = manager.lock().release_checked(&claim).await?;
             if release == ReleaseOutcome::Released {
                 let how = FORCED.to_owned();
                 recorder.note(0, EventKind::Released { since_ns, until_ns: None, how });

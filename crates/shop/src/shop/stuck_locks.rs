@@ -248,6 +248,7 @@ mod tests {
             strategies: Vec::new(),
             name: String::new(),
             holder: Holder { owner: Owner::Token(token.to_owned()), ends, queue: None },
+            clear_command: None,
             kind,
             holding: None,
             waiting: 0,

@@ -6,13 +6,13 @@ use futures_util::future::join_all;
 use tokio::time::Duration;
 
 use super::{
-    keys::{lease_id, oldest, prefix},
+    keys::{found, lease_id, oldest, prefix},
     protocol::EtcdLock,
 };
 use crate::{
     clients::metrics::Op,
     error::BackendError,
-    lock::holders::{Expiry, Holder, Holders, Owner},
+    lock::holders::{Expiry, Holder, Holders, Owner, shell_word},
     name::Name,
     token::OwnerToken,
 };
@@ -40,6 +40,15 @@ impl EtcdLock {
     }
 }
 
+/// A key as a string literal of Go, which is what `etcdctl txn` reads.
+fn quoted(key: &[u8]) -> String {
+    let escaped = key.iter().map(|&byte| match byte {
+        _ if byte.is_ascii_alphanumeric() || b"/_-.:".contains(&byte) => char::from(byte).into(),
+        _ => format!(r"\x{byte:02x}"),
+    });
+    format!("\"{}\"", escaped.collect::<String>())
+}
+
 #[async_trait]
 impl Holders for EtcdLock {
     fn called(&self, name: &Name) -> String {
@@ -63,5 +72,22 @@ impl Holders for EtcdLock {
             }
         };
         join_all(found.op_responses().into_iter().map(holder)).await.into_iter().collect()
+    }
+
+    async fn clear_command(
+        &self,
+        name: &Name,
+        owner: &Owner,
+    ) -> Result<Option<String>, BackendError> {
+        let first = Txn::new().and_then([TxnOp::get(prefix(name), Some(oldest()))]);
+        let first = found(&self.transact(Op::Look, &first).await?, 0);
+        let first = first.filter(|it| *owner == Owner::Token(format!("{:x}", it.lease())));
+        Ok(first.map(|first| {
+            // A session uses the same key for each of its holds, so only the revision names one.
+            let key = quoted(first.key());
+            let condition = shell_word(&format!("create({key}) = \"{}\"", first.create_revision()));
+            let delete = shell_word(&format!("del {key}"));
+            format!(r"printf '%s\n\n%s\n\n\n' {condition} {delete} | etcdctl txn")
+        }))
     }
 }

@@ -51,6 +51,18 @@ impl Holders for RedlockLock {
         };
         Ok((0..names.len()).map(of_name).collect())
     }
+
+    async fn clear_command(
+        &self,
+        name: &Name,
+        owner: &Owner,
+    ) -> Result<Option<String>, BackendError> {
+        let query = |node: Arc<RedisClient>| async move {
+            safe::clear_command(&node, name.as_str(), owner).await
+        };
+        let command = self.majority(self.nodes.ask(query).await)?.into_iter().flatten().next();
+        Ok(command.map(|command| format!("{command} # on every Redlock node")))
+    }
 }
 
 #[cfg(test)]

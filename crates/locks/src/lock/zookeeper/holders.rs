@@ -10,7 +10,7 @@ use super::{
 use crate::{
     clients::metrics::Op,
     error::BackendError,
-    lock::holders::{Expiry, Holder, Holders, Owner},
+    lock::holders::{Expiry, Holder, Holders, Owner, shell_word},
     name::Name,
     token::OwnerToken,
 };
@@ -41,6 +41,18 @@ impl Holders for ZooKeeperLock {
             Ok(nodes.first().map(String::as_str).map(holder))
         };
         try_join_all(names.iter().map(holder)).await
+    }
+
+    async fn clear_command(
+        &self,
+        name: &Name,
+        owner: &Owner,
+    ) -> Result<Option<String>, BackendError> {
+        let session = self.zookeeper.session()?;
+        let nodes = self.ordered_contenders(Op::Look, &session, name).await?;
+        let node = nodes.first().filter(|node| self::owner(node) == *owner);
+        let path = node.map(|node| format!("{}/{node}", parent(name)));
+        Ok(path.map(|path| format!("zkCli.sh delete {}", shell_word(&path))))
     }
 }
 

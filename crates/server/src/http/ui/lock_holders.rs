@@ -89,27 +89,28 @@ fn action(held: &LockReply, requires_token: bool) -> Html {
                 @if requires_token { (race::token()) }
                 button { @if is_left { "Clear" } @else { "Revoke" } }
             }
-        } @else if let Some(command) = held.clear_command.as_ref().filter(|_| is_unattended(held)) {
+        } @else if held.holder.is_unattended() {
             section.force.panel {
                 h2 { "Clear the lock" }
                 p {
                     "Locklab cannot tell whether the holder of " code { (held.name) } " is still \
                      working. Stop the holder first, or two clients can hold the lock at once."
                 }
-                p {
-                    "This command frees the lock for any holder. Note the current one, "
-                    (held.holder_id()) ", and run the command only if this page shows the same one \
-                     after you have stopped it. Add the address and the credentials of your backend."
+                @if let Some(command) = &held.clear_command {
+                    p {
+                        "This command frees the lock only while " (held.holder_id()) " holds it. \
+                         Add the address and the credentials of your backend."
+                    }
+                    (ui::code_block("sh", command))
+                } @else {
+                    p {
+                        "Locklab knows no command that frees only this holder. Stop every client \
+                         that takes this lock, and then delete the lock in its backend."
+                    }
                 }
-                (ui::code_block("sh", command))
             }
         }
     }
-}
-
-/// Whether no running purchase of this server will release the lock.
-fn is_unattended(held: &LockReply) -> bool {
-    matches!(held.holder, HolderKind::LeftBehind | HolderKind::Foreign)
 }
 
 fn short_id(order_id: &str) -> String {
@@ -125,10 +126,17 @@ pub fn table(locks: &LocksReply) -> Html {
         div #locks {
             @if held.is_empty() {
                 div.empty {
-                    strong { @if unseen.is_empty() { "No locks are held" } @else { "No locks were found" } }
-                    p {
-                        @if *products == 0 { "No product has been requested yet." }
-                        @else { "Most locks are held for only a few milliseconds." }
+                    @if *products == 0 {
+                        strong { "No locks were checked" }
+                        p {
+                            "No product has been requested since this server started, but a lock \
+                             from before may still be held. To check a product, open "
+                            a href="/locks?product=default" { code { "/locks?product=default" } }
+                            " with its name."
+                        }
+                    } @else {
+                        strong { @if unseen.is_empty() { "No locks are held" } @else { "No locks were found" } }
+                        p { "Most locks are held for only a few milliseconds." }
                     }
                 }
             } @else {
@@ -172,7 +180,7 @@ fn row(held: &LockReply) -> Html {
                     @if let Some(id) = &held.order_id { "order " (short_id(id)) ", " }
                     (held.holder_id())
                 }
-                @if is_unattended(held) { br; a href={ (page) "#lock-actions" } { "Clear the lock" } }
+                @if held.holder.is_unattended() { br; a href={ (page) "#lock-actions" } { "Clear the lock" } }
             }
             td data-head=(COLUMNS[1]) { (held.held_ms.map_or_else(|| "unknown".to_owned(), seconds)) }
             td data-head=(COLUMNS[2]) {
