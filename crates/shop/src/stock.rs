@@ -281,6 +281,15 @@ pub trait Stock: IdempotencyStore + Send + Sync {
     /// [`BackendError::Unknown`]: the sale may have been stopped.
     async fn close(&self, product: &Product) -> Result<(), BackendError>;
 
+    /// The id with which claims on a product are tagged at a lock service that is separate from the
+    /// store. Empty in a store that no such lock protects.
+    ///
+    /// # Errors
+    /// The store could not be read.
+    async fn shop_id_of(&self, _: &Product) -> Result<String, BackendError> {
+        Ok(String::new())
+    }
+
     /// Resets the stock to `stock` units, under a new generation, and clears the ledger.
     ///
     /// # Errors

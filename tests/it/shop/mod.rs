@@ -8,6 +8,7 @@ mod foreign_data;
 #[cfg(feature = "slow-tests")]
 mod handoff_round_trips;
 mod idempotency;
+mod lost_keys;
 mod out_of_space;
 mod queue;
 mod resets;

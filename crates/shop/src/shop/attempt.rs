@@ -138,7 +138,7 @@ impl<'a> LockRequest<'a> {
         limit: &Option<WaitLimit<'_>>,
     ) -> Result<Option<Box<Lease>>, Failure> {
         let LockedPurchase { order, manager, observer, .. } = *self.purchase;
-        let scoped = lock_scope::scoped(manager, order.strategy, generation.lineage());
+        let scoped = lock_scope::scoped(manager, order.strategy, generation.shop_id());
         let manager = scoped.as_deref().unwrap_or(manager);
         let is_self_limited = self.is_self_limited(*limit);
         // An attempt that does not queue returns its connection at once.

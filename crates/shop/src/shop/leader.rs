@@ -101,7 +101,7 @@ impl Shop {
         let options = &options;
         let attempt = |limit| async move {
             let Some(generation) = stock.generation(product).await? else { return Ok(None) };
-            let scoped = lock_scope::scoped(manager, order.strategy, generation.lineage());
+            let scoped = lock_scope::scoped(manager, order.strategy, generation.shop_id());
             let manager = scoped.as_deref().unwrap_or(manager);
             Ok(match manager.attempt(product, options, limit).await? {
                 Acquired::Lease(lease) => Some((generation, *lease)),

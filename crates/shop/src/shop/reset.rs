@@ -139,9 +139,9 @@ impl Shop {
             };
             let strategies = || StrategyId::all().filter(move |id| id.definition().store == store);
             let is_scoped =
-                |id| lock_scope::needs_lineage(id) && self.lock_manager_of(id).is_some();
-            let lineage = if strategies().any(is_scoped) {
-                lock_scope::lineage(&self.backends.redis, product).await?
+                |id| lock_scope::needs_shop_id(id) && self.lock_manager_of(id).is_some();
+            let shop_id = if strategies().any(is_scoped) {
+                stock.shop_id_of(product).await?
             } else {
                 String::new()
             };
@@ -150,7 +150,7 @@ impl Shop {
             for id in strategies() {
                 if let StrategyImpl::Lock(manager) = &self.strategies[id] {
                     let lock = manager.lock();
-                    let scoped = lock_scope::scoped(manager, id, &lineage);
+                    let scoped = lock_scope::scoped(manager, id, &shop_id);
                     let manager = scoped.as_deref().unwrap_or(manager);
                     let cleared = self.evict_all(manager, id, product, &is_closed).await;
                     // Only the lock that was specified has to be free afterwards. A database may

@@ -32,6 +32,9 @@ impl ItemResult {
 /// of them are hexadecimal numbers.
 const DATA_LOSS_MARKER: &str = "x";
 
+/// How many digits of a generation are the id of its shop.
+pub(super) const SHOP_ID_DIGITS: usize = 8;
+
 /// Identifies the period between two resets of a product.
 ///
 /// A purchase reads the generation before it acquires a lease, and sends it with its write. A reset
@@ -62,10 +65,16 @@ impl Generation {
         self.0.is_empty()
     }
 
-    /// The first eight digits, which Redis carries over from one generation of a product to the
-    /// next. They distinguish the product from one with the same name in another shop.
-    pub(crate) fn lineage(&self) -> &str {
-        self.0.get(..8).unwrap_or_default()
+    /// The first digits, which in Redis are the id of the shop. They distinguish the product from
+    /// one with the same name in another shop.
+    pub(crate) fn shop_id(&self) -> &str {
+        self.0.get(..SHOP_ID_DIGITS).unwrap_or_default()
+    }
+
+    /// This new generation, beginning with the id of a shop.
+    pub(crate) fn in_shop(mut self, id: &str) -> Self {
+        self.0.replace_range(..SHOP_ID_DIGITS, id);
+        self
     }
 
     /// Whether the product was reset at another server than the one with this mark. If either did

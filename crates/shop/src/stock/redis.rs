@@ -9,8 +9,8 @@
 //!   sale.
 //! - `locklab:histories` is a sorted set of the histories, by the time at which each was last added to.
 //!
-//! Another application may use the same names as a product's keys. Only the ledger's `generation`
-//! proves that they are Locklab's, and no script changes them without it.
+//! Another application may use the same names as a product's keys. No script changes them unless
+//! the ledger has a `generation`, or `ownership.rs` knows the product.
 //!
 //! In a cluster, the product is in braces, so that one script can use all of its keys. The sorted set
 //! may be at another node there, and has the names of the products instead.
@@ -18,6 +18,7 @@
 mod foreign_key;
 mod histories;
 mod idempotency;
+mod ownership;
 mod reply;
 mod scripts;
 
@@ -62,13 +63,21 @@ pub struct RedisStock {
     keep: Duration,
     /// The generations of products that have no history slot, and when that was detected.
     without_history_slot: Mutex<HashMap<String, Instant>>,
+    /// The shop's id, once Redis was asked for it.
+    shop_id: Mutex<Option<String>>,
 }
 
 impl RedisStock {
     /// The products in this Redis, with at most `records_max` records of each.
     #[must_use]
     pub fn new(redis: Arc<RedisClient>, records_max: u32) -> Self {
-        Self { redis, records_max, keep: Duration::MAX, without_history_slot: Mutex::default() }
+        Self {
+            redis,
+            records_max,
+            keep: Duration::MAX,
+            without_history_slot: Mutex::default(),
+            shop_id: Mutex::default(),
+        }
     }
 
     /// Sets the default idle expiry of products, which a reset can override.
@@ -102,14 +111,20 @@ impl RedisStock {
         generation: Generation,
         keep: Option<Duration>,
     ) -> Result<bool, BackendError> {
-        // In a cluster, this key is never set, and the script relies on that.
-        let histories = self.redis.key_beside(product.as_str(), HISTORIES_KEY, "");
-        let mut reset = ScriptCall::of(&scripts::RESET, 5);
-        reset.arg(self.stock(product)).arg(self.ledger(product)).arg(self.history(product));
-        reset.arg(self.recorded(product)).arg(histories);
-        reset.arg(stock).arg(generation.0).arg(condition).arg(self.keep_ms());
-        reset.arg(keep.map(|keep| keep.as_millis() as u64));
-        ForeignKey::check(self.redis.script(Op::Reset, &reset).await?)
+        let generation = generation.in_shop(&self.shop_id().await);
+        let reset = |entry: &str| {
+            // In a cluster, this key is never set, and the script relies on that.
+            let histories = self.redis.key_beside(product.as_str(), HISTORIES_KEY, "");
+            let mut reset = ScriptCall::of(&scripts::RESET, 5);
+            reset.arg(self.stock(product)).arg(self.ledger(product)).arg(self.history(product));
+            reset.arg(self.recorded(product)).arg(histories);
+            reset.arg(entry).arg(stock).arg(&generation.0).arg(condition).arg(self.keep_ms());
+            reset.arg(keep.map(|keep| keep.as_millis() as u64));
+            reset
+        };
+        let (is_opened, ttl_ms) = self.on_own_keys(product, reset).await?;
+        self.register(Op::Reset, &[(product, ttl_ms)]).await;
+        Ok(is_opened)
     }
 
     /// Like [`Stock::write`]. The result of an order with a `key` is stored with `times`.
@@ -287,15 +302,21 @@ impl Stock for RedisStock {
     }
 
     async fn close(&self, product: &Product) -> Result<(), BackendError> {
-        let mut close = ScriptCall::of(&scripts::CLOSE, 4);
-        close.arg(self.stock(product)).arg(self.ledger(product));
-        close.arg(self.history(product)).arg(self.recorded(product));
-        let before: Option<String> =
-            ForeignKey::check(self.redis.script(Op::Reset, &close).await?)?;
+        let close = |entry: &str| {
+            let mut close = ScriptCall::of(&scripts::CLOSE, 4);
+            close.arg(self.stock(product)).arg(self.ledger(product));
+            close.arg(self.history(product)).arg(self.recorded(product)).arg(entry);
+            close
+        };
+        let before: Option<String> = self.on_own_keys(product, close).await?;
         match before {
             Some(generation) => self.delete_idempotency_keys(product, &generation).await,
             None => Ok(()),
         }
+    }
+
+    async fn shop_id_of(&self, product: &Product) -> Result<String, BackendError> {
+        self.shop_id_in_ledger(product).await
     }
 
     async fn reset(&self, product: &Product, stock: u64) -> Result<(), BackendError> {
@@ -333,6 +354,7 @@ impl Stock for RedisStock {
         // In a cluster, a node that is down must not block the expiry refresh on other nodes.
         let batch_size = if self.redis.is_cluster() { 1 } else { EXPIRE_BATCH };
         let mut result = Ok(());
+        let mut ttls = Vec::new();
         for batch in products.chunks(batch_size) {
             let mut call = ScriptCall::of(&scripts::EXTEND_EXPIRY, 4 * batch.len());
             for product in batch {
@@ -341,8 +363,17 @@ impl Stock for RedisStock {
                 call.arg(ledger).arg(stock).arg(self.history(product)).arg(self.recorded(product));
             }
             call.arg(self.keep_ms());
-            result = result.and(self.redis.script(Op::Record, &call).await);
+            match self.redis.script::<Vec<Option<i64>>>(Op::Record, &call).await {
+                Ok(reply) => {
+                    ttls.extend(batch.iter().zip(reply).filter_map(|(it, ttl)| Some((it, ttl?))));
+                }
+                Err(error) => result = result.and(Err(error)),
+            }
         }
+        for batch in ttls.chunks(EXPIRE_BATCH) {
+            self.register(Op::Record, batch).await;
+        }
+        self.agree_on_shop_id(Op::Record).await;
         result
     }
 

@@ -6,8 +6,9 @@ use locklab_locks::error::BackendError;
 /// Keys that a reset would replace, although nothing shows that they are Locklab's.
 #[derive(Debug, Clone, thiserror::Error)]
 #[error(
-    "Redis has keys of this product but no Locklab ledger, so they may be another application's. \
-     Nothing was changed. If they are leftovers, send Redis `DEL {0}`"
+    "Redis has keys with this product's name, and nothing shows that they are Locklab's. They may \
+     be another application's, so nothing was changed. If they are leftovers, send Redis \
+     `DEL {0}`"
 )]
 pub struct ForeignKey(String);
 

@@ -33,6 +33,8 @@ pub static TAKE: LazyLock<Script> = script!("take.lua");
 pub static CLOSE: LazyLock<Script> = script!("foreign_keys.lua", "close.lua");
 pub static RESET: LazyLock<Script> = script!("foreign_keys.lua", "server_id.lua", "reset.lua");
 pub static EXTEND_EXPIRY: LazyLock<Script> = script!("extend_expiry.lua");
+pub static READ_ENTRY: LazyLock<Script> = script!("read_entry.lua");
+pub static WRITE_ENTRIES: LazyLock<Script> = script!("write_entries.lua");
 pub static ADMIT: LazyLock<Script> = script!("admit.lua");
 pub static EVICT_HISTORY: LazyLock<Script> = script!("evict_history.lua");
 pub static BEGIN_ORDER: LazyLock<Script> = script!("begin_order.lua");
@@ -49,6 +51,17 @@ pub static RECORD: LazyLock<Script> = LazyLock::new(|| Script::new(&RECORD_CODE)
 pub static READ_TALLY: LazyLock<Script> = LazyLock::new(|| {
     Script::new(
         "return {redis.call('GET', KEYS[1]), redis.call('HMGET', KEYS[2], 'initial', 'sold')}",
+    )
+});
+
+/// KEYS: the shop's id. ARGV: the id to store if there is none. Returns the stored one.
+pub static AGREE_ON_ID: LazyLock<Script> = LazyLock::new(|| {
+    Script::new(
+        r"
+        local id = redis.call('GET', KEYS[1])
+        if not id then redis.pcall('SET', KEYS[1], ARGV[1]) end
+        return id or ARGV[1]
+        ",
     )
 });
 

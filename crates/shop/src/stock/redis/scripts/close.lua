@@ -1,14 +1,14 @@
 -- Begins a reset: empties the generation, so that every write is rejected.
 --
 -- KEYS  stock, ledger, history, record count
--- ARGV  none
+-- ARGV  the product's entry, as read_entry.lua returns it
 -- Returns {keys that are not Locklab's or nil, the previous generation or nil}.
 
 -- luacheck: read globals foreign_keys
 
 local _, ledger_key, history_key = unpack(KEYS)
 
-local foreign = foreign_keys(unpack(KEYS))
+local foreign = foreign_keys(ARGV[1], unpack(KEYS))
 if foreign then return {foreign, false} end
 local generation = redis.call('HGET', ledger_key, 'generation')
 if not generation then return {false, false} end

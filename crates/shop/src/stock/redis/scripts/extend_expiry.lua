@@ -2,6 +2,7 @@
 --
 -- KEYS  for each product: ledger, stock, history, record count
 -- ARGV  default idle expiry in ms (0: never)
+-- Returns each product's TTL in ms: -1 if it has none, and nil if Locklab has no such product.
 
 local KEYS_PER_PRODUCT = 4
 -- A key gets a longer TTL than it needs, so that it is rarely extended: `optimistic` watches the
@@ -22,8 +23,11 @@ local function extend(first, keep_ms)
     end
 end
 
+local ttls = {}
 for first = 1, #KEYS, KEYS_PER_PRODUCT do
     local generation, keep_ms = unpack(redis.pcall('HMGET', KEYS[first], 'generation', 'keep'))
     -- Without Locklab's ledger, the keys may be another application's.
     if generation then extend(first, tonumber(keep_ms or default_keep_ms)) end
+    ttls[#ttls + 1] = generation and redis.call('PTTL', KEYS[first]) or false
 end
+return ttls
