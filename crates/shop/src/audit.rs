@@ -29,7 +29,7 @@ use utoipa::ToSchema;
 pub use self::tested::Tested;
 use self::{findings::Findings, leases::LeaseOverlaps};
 use crate::{
-    history::{Record, trace::Traces},
+    history::{Record, collisions::Observed, trace::Traces},
     stock::{AuditInput, ledger::Tally},
 };
 
@@ -69,8 +69,8 @@ impl AuditResult {
     /// history, so possible data loss is reported as a gap.
     #[must_use]
     pub fn over(evidence: &AuditInput) -> Self {
-        let AuditInput { tally, history, recorded, is_replaced } = evidence;
-        let mut verdict = judge(tally, history, *recorded);
+        let AuditInput { tally, history, recorded, is_replaced, observed } = evidence;
+        let mut verdict = judge_with(tally, history, *recorded, *observed);
         if *is_replaced {
             let gap = "the data store was restarted or replaced since the last reset, so confirmed \
                 sales may be missing";
@@ -119,6 +119,15 @@ pub struct Audit {
 /// generation, because each reset clears the ledger.
 #[must_use]
 pub fn judge(tally: &Tally, history: &[Record], recorded: u64) -> AuditResult {
+    judge_with(tally, history, recorded, None)
+}
+
+fn judge_with(
+    tally: &Tally,
+    history: &[Record],
+    recorded: u64,
+    observed: Option<Observed>,
+) -> AuditResult {
     let traces = Traces::new(history);
     let dropped = recorded.saturating_sub(history.len() as u64);
     let mut findings = Findings::default();
@@ -132,7 +141,7 @@ pub fn judge(tally: &Tally, history: &[Record], recorded: u64) -> AuditResult {
     let is_whole = dropped == 0 && effects.unexplained <= 0;
     AuditResult {
         ok,
-        tested: tested::judge(history, &traces, has_raced, is_whole),
+        tested: tested::judge(tally.stock, history, &traces, observed, has_raced, is_whole),
         oversold: tally.oversold(),
         lost_updates: tally.lost_updates(),
         overlaps: Overlaps { grants, beliefs, effects: effects.interleaved, unclear },

@@ -7,6 +7,7 @@
 //! sold, which every sale increases.
 
 pub mod clock_offset;
+pub mod collisions;
 pub mod edn;
 pub mod examples;
 pub mod lease;
@@ -58,6 +59,10 @@ pub struct Record {
     /// and only under a strategy that has waiters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub contended: Option<bool>,
+    /// Whether the process had by then seen purchases under this strategy collide while there was
+    /// stock. Each later order repeats that, so that it outlives their records.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub follows_collision: bool,
     /// What happened, in the order of time.
     pub events: Vec<Event>,
 }

@@ -264,12 +264,10 @@ impl Shop {
             receipt.outcome = failure.outcome();
         }
         recorder.note_contention(observer.is_contended());
-        recorder.end(&completion_event(&receipt));
         if receipt.outcome.is_decided() && !matches!(receipt.failure, Some(Failure::Absent(_))) {
-            for Item { product, .. } in &order.items {
-                self.recent_products.touch(product, Some(strategy));
-            }
+            self.note_products(order, &receipt, observer.is_contended(), &mut recorder);
         }
+        recorder.end(&completion_event(&receipt));
         let _priority = pacing::prioritize();
         self.oversells.count(stock, strategy, &order.items, &receipt.sales).await;
         receipt
@@ -383,13 +381,16 @@ impl Shop {
         Box::pin(async move {
             self.recorder.flush(store).await;
             let stock = self.stock(store)?;
-            match stock.evidence(product).await {
+            let evidence = match stock.evidence(product).await {
                 Err(error) if error.is_unknown() => {
                     time::sleep(RECONNECT_DELAY).await;
                     stock.evidence(product).await.map_err(BackendError::into_not_executed)
                 }
                 result => result,
-            }
+            };
+            let Some(evidence) = evidence? else { return Ok(None) };
+            let observed = self.observed(product, store, stock).await;
+            Ok(Some(AuditInput { observed, ..evidence }))
         })
     }
 

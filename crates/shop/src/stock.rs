@@ -18,7 +18,7 @@ use futures_util::future::{BoxFuture, try_join};
 use tokio::{task, time::Duration};
 
 use crate::{
-    history::Record,
+    history::{Record, collisions::Observed},
     product::{Item, Product},
     stock::{
         idempotency::{IdempotencyRecord, IdempotencyStore, StoredResult},
@@ -93,6 +93,8 @@ pub struct AuditInput {
     /// Whether the store is known to be another server than at the last reset, or to have restarted
     /// since. It may have lost sales, and with them their records.
     pub is_replaced: bool,
+    /// What this process has seen of the product's purchases since that reset.
+    pub observed: Option<Observed>,
 }
 
 impl AuditInput {
@@ -108,7 +110,7 @@ impl AuditInput {
         });
         let repeated = (before - history.len()) as u64;
         let recorded = recorded.saturating_sub(repeated);
-        Self { tally, history, recorded, is_replaced: false }
+        Self { tally, history, recorded, is_replaced: false, observed: None }
     }
 
     /// Parses and assembles the audit input on a blocking thread: there may be 100,000 records,

@@ -15,3 +15,4 @@ mod resets;
 mod round_trips;
 mod stock_parity;
 mod stock_redis;
+mod tested;

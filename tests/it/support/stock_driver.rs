@@ -213,6 +213,7 @@ impl StockDriver {
                 retry: None,
                 mistake: None,
                 skips_row_lock: false,
+                follows_collision: false,
                 contended: None,
                 events: vec![Event { at_ns: number, kind: EventKind::Ok }],
             },

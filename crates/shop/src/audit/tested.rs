@@ -10,6 +10,7 @@ use utoipa::ToSchema;
 use crate::{
     history::{
         EventKind, Record,
+        collisions::Observed,
         trace::{Trace, TracedEvent, Traces},
     },
     mistake::Mistake,
@@ -22,7 +23,7 @@ use crate::{
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Tested {
-    /// Purchases collided, or an atomic write has no lock to test.
+    /// Purchases collided while there was stock, or an atomic write has no lock to test.
     Yes,
     /// No purchase met another while there was stock.
     NoOverlap,
@@ -35,20 +36,25 @@ pub enum Tested {
     OneProcess,
     /// No overlap put the purchases' mistake to the test.
     MistakeNotExposed,
-    /// The history is empty or incomplete, and shows no collision, or not which strategy ran last.
+    /// The evidence is incomplete, and shows no collision, or not which strategy ran last.
     Unknown,
 }
 
 /// Judges the purchases under the strategy of the latest event. `has_raced`: an update was lost,
 /// or a sale used a stale read. `is_whole`: the history lacks no record.
 pub(super) fn judge(
+    stock: i64,
     history: &[Record],
     traces: &Traces<'_>,
+    observed: Option<Observed>,
     has_raced: bool,
     is_whole: bool,
 ) -> Tested {
     if has_raced {
         return Tested::Yes;
+    }
+    if history.is_empty() {
+        return observed.map_or(Tested::Unknown, judge_without_history);
     }
     let Some(Ok(strategy)) = latest_strategy(traces).map(str::parse::<StrategyId>) else {
         return Tested::Unknown;
@@ -60,6 +66,11 @@ pub(super) fn judge(
     let is_queued = exclusion == Exclusion::Lease
         && trial.processes <= 1
         && trial.records.iter().all(|record| record.retry == Some(RetryPolicy::Fifo));
+    let has_seen_contention = observed
+        == Some(Observed { strategy, has_contention_for_stock: true })
+        || trial.records.iter().any(|record| record.follows_collision);
+    let has_collision =
+        || if has_seen_contention { Some(true) } else { trial.has_collision(stock) };
     match mistake {
         Some(mistake) if trial.has_survived(mistake) => Tested::Yes,
         Some(_) => Tested::MistakeNotExposed,
@@ -68,12 +79,25 @@ pub(super) fn judge(
             Tested::RaceMissed
         }
         None if is_queued => Tested::TookTurns,
-        None => match trial.has_collision() {
+        None => match has_collision() {
             Some(true) if is_local => Tested::OneProcess,
             Some(true) => Tested::Yes,
             Some(false) if is_whole => Tested::NoOverlap,
             _ => Tested::Unknown,
         },
+    }
+}
+
+/// One process cannot tell whether others sold too, which a lock of one process depends on.
+fn judge_without_history(observed: Observed) -> Tested {
+    let Definition { exclusion, expected, .. } = *observed.strategy.definition();
+    match exclusion {
+        Exclusion::Atomic => Tested::Yes,
+        Exclusion::None => Tested::RaceMissed,
+        _ if observed.has_contention_for_stock && expected != Expected::ExactOnOneServer => {
+            Tested::Yes
+        }
+        _ => Tested::Unknown,
     }
 }
 
@@ -114,7 +138,7 @@ impl<'t, 'a> Trial<'t, 'a> {
     }
 
     /// Whether a purchase met another. `None` if only times could tell, and they are not comparable.
-    fn has_collision(&self) -> Option<bool> {
+    fn has_collision(&self, stock: i64) -> Option<bool> {
         let Self { strategy, records, orders, processes } = self;
         let is_versioned = strategy.exclusion == Exclusion::Version;
         let reads = |order: &Trace<'_>| {
@@ -122,7 +146,8 @@ impl<'t, 'a> Trial<'t, 'a> {
         };
         let has_conflict =
             || self.has_outcome(Outcome::Conflict) || orders.iter().any(|it| reads(it) > 1);
-        if self.has_contention_for_stock()
+        let contention = self.has_contention_for_stock(stock);
+        if contention == Some(true)
             || self.has_outcome(Outcome::Fenced)
             || is_versioned && has_conflict()
         {
@@ -135,24 +160,53 @@ impl<'t, 'a> Trial<'t, 'a> {
             && strategy.has_waiters()
             && (!strategy.has_redis_lock() || strategy.locks_rows());
         if reports_collisions && !waits_unseen {
-            return Some(false);
+            return contention;
         }
         let has_overlap = self.has_write_during_another_order();
         let has_one_clock = records.iter().all(|record| record.clock == records[0].clock);
         (has_overlap || has_one_clock).then_some(has_overlap)
     }
 
-    /// Purchases that arrive after the last unit is sold write nothing, even under a broken lock.
-    fn has_contention_for_stock(&self) -> bool {
-        let mut all = self.orders.iter().flat_map(|order| events(order));
-        let last_sale = all.find(|it| matches!(it.event.kind, EventKind::Written { stock: 0, .. }));
-        let is_late = |record: &Record| {
-            let start = record.events.iter().find(|it| matches!(it.kind, EventKind::Invoke { .. }));
-            start.zip(last_sale).is_some_and(|(start, sale)| {
-                record.clock == sale.origin.clock && start.at_ns > sale.event.at_ns
-            })
-        };
-        self.records.iter().any(|record| record.contended == Some(true) && !is_late(record))
+    /// Whether an order was contended while there was enough stock for it. Later ones write nothing,
+    /// even under a broken lock. `left` is the stock by now. `None` if the clocks leave it open.
+    fn has_contention_for_stock(&self, left: i64) -> Option<bool> {
+        // For each clock, the last sale, and the earliest that it can have been by the store's clock.
+        let mut last_sales = BTreeMap::new();
+        let mut last_sale_us = None;
+        for record in &self.records {
+            for sale in
+                record.events.iter().filter(|it| matches!(it.kind, EventKind::Written { .. }))
+            {
+                let last = last_sales.entry(&*record.clock).or_default();
+                *last = sale.at_ns.max(*last);
+                last_sale_us =
+                    last_sale_us.max(record.store_clock.map(|it| it.bounds(sale.at_ns).0));
+            }
+        }
+        let contended = self.records.iter().filter(|record| record.contended == Some(true));
+        let contended = BTreeMap::from_iter(contended.map(|record| (&*record.order_id, record)));
+        let mut has_contention = Some(false);
+        for order in &self.orders {
+            let Some(record) = contended.get(order.order_id) else { continue };
+            let quantity = order.invoked().map_or(1, |(_, quantity)| i64::from(quantity));
+            let has_found_stock = events(order).any(|it| match it.event.kind {
+                EventKind::Read { stock, .. } => stock >= quantity,
+                _ => sold_by_write(it).is_some(),
+            });
+            let precedes_sale = order.invoked().is_some_and(|(start, _)| {
+                let at_ns = start.event.at_ns;
+                let latest_us = record.store_clock.map(|it| it.bounds(at_ns).1);
+                last_sales.get(start.origin.clock).is_some_and(|sale_ns| at_ns <= *sale_ns)
+                    || latest_us.zip(last_sale_us).is_some_and(|(start, sale)| start <= sale)
+            });
+            if left >= quantity || has_found_stock || precedes_sale {
+                return Some(true);
+            }
+            if last_sales.keys().any(|clock| *clock != record.clock) {
+                has_contention = None;
+            }
+        }
+        has_contention
     }
 
     /// Whether a write was sent between the start and the end of another order on its machine. An

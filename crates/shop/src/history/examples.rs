@@ -33,6 +33,7 @@ pub fn record(order_id: &str, server: &str, events: &[Event]) -> Record {
         mistake: None,
         skips_row_lock: false,
         contended: None,
+        follows_collision: false,
         events: events.to_vec(),
     }
 }

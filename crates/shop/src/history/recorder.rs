@@ -17,6 +17,7 @@ use tokio::{
 use crate::{
     history::{
         Event, EventKind, Record,
+        collisions::GenerationHash,
         lease::{MISTAKE_SEPARATOR, UNKNOWN},
         writer::{Message, RecorderTask},
     },
@@ -24,7 +25,7 @@ use crate::{
     metrics::definitions::HISTORY_DROPPED,
     mistake::Mistake,
     order::{Order, lease_owners::LeaseOwners, log::LogRateLimit},
-    product::Product,
+    product::{ITEMS_MAX, Product},
     run_id::RunId,
     stock::{PendingRecord, ledger::Generation},
     strategy::{StrategyId, server::Store},
@@ -143,6 +144,7 @@ impl Recorder {
             generation: None,
             events: Vec::with_capacity(8),
             holds_lock: false,
+            follows_collision: false,
         };
         // Nothing is recorded without a store.
         let item_logs = match self.0.queues.is_empty() {
@@ -161,6 +163,7 @@ impl Recorder {
             store: strategy.definition().store,
             item_logs,
             releases_on_drop: false,
+            progress: Progress::default(),
         }
     }
 
@@ -240,6 +243,17 @@ pub struct OrderRecorder {
     item_logs: Vec<ItemLog>,
     /// Whether a drop without an end means that its leases go to the release task.
     releases_on_drop: bool,
+    pub(crate) progress: Progress,
+}
+
+/// What is known of an order even if nothing is recorded.
+#[derive(Default)]
+pub(crate) struct Progress {
+    pub began_ns: u64,
+    pub written_ns: Option<u64>,
+    /// How often it has read its first item.
+    pub reads: u32,
+    pub generations: [Option<GenerationHash>; ITEMS_MAX],
 }
 
 struct ItemLog {
@@ -248,6 +262,7 @@ struct ItemLog {
     events: Vec<Event>,
     /// Whether a lease was granted and has not been released yet.
     holds_lock: bool,
+    follows_collision: bool,
 }
 
 impl OrderRecorder {
@@ -272,6 +287,11 @@ impl OrderRecorder {
     /// Notes the generation of an item's product, once the order has learned it. What it did with
     /// the product before a reset is in no history.
     pub fn learn(&mut self, item: usize, generation: &Generation) {
+        if let Some(known) = self.progress.generations.get_mut(item)
+            && known.replace(generation.into()).is_some_and(|old| Some(old) != *known)
+        {
+            self.progress.reads = 0;
+        }
         if let Some(item_log) = self.item_logs.get_mut(item)
             && item_log.generation.as_ref() != Some(generation)
             && item_log.generation.replace(generation.clone()).is_some()
@@ -283,6 +303,12 @@ impl OrderRecorder {
     /// Records that something has just happened to an item.
     pub fn note(&mut self, item: usize, kind: EventKind) {
         let at_ns = self.now();
+        match kind {
+            EventKind::Invoke { .. } => self.progress.began_ns = at_ns,
+            EventKind::Read { .. } if item == 0 => self.progress.reads += 1,
+            EventKind::Written { .. } => self.progress.written_ns = Some(at_ns),
+            _ => {}
+        }
         if let Some(item_log) = self.item_logs.get_mut(item) {
             match kind {
                 EventKind::Granted { .. } => item_log.holds_lock = true,
@@ -311,6 +337,13 @@ impl OrderRecorder {
     /// Records whether the order has found a lock held, or has waited behind another.
     pub(crate) fn note_contention(&mut self, is_contended: bool) {
         self.contended = self.strategy.definition().has_waiters().then_some(is_contended);
+    }
+
+    /// Records that purchases of an item's product have collided while there was stock.
+    pub(crate) fn note_collision(&mut self, item: usize) {
+        if let Some(item_log) = self.item_logs.get_mut(item) {
+            item_log.follows_collision = true;
+        }
     }
 
     /// Records how the order ended, and sends the record.
@@ -342,6 +375,7 @@ impl OrderRecorder {
                 mistake: self.mistake,
                 skips_row_lock: self.skips_row_lock,
                 contended: self.contended,
+                follows_collision: item_log.follows_collision,
                 events: std::mem::take(&mut item_log.events),
             };
             let product = item_log.product.clone();

@@ -11,8 +11,21 @@ use parking_lot::Mutex;
 use tokio::time::{self, Instant};
 
 use super::Shop;
-use crate::{product::Product, stock::KEEP_MIN, strategy::StrategyId};
-use locklab_locks::lock::holders::NAMES_MAX;
+use crate::{
+    history::{
+        collisions::{Collisions, Ended, Observed},
+        recorder::OrderRecorder,
+    },
+    order::{
+        Order,
+        receipt::{Failure, Receipt},
+    },
+    outcome::Outcome,
+    product::Product,
+    stock::{KEEP_MIN, Stock},
+    strategy::{Exclusion, StrategyId, server::Store},
+};
+use locklab_locks::{lock::holders::NAMES_MAX, wait::RetryPolicy};
 
 /// The number of expiry refreshes per expiry period.
 const REFRESHES_PER_EXPIRY: u32 = 8;
@@ -26,12 +39,14 @@ pub struct ListedProduct {
     pub strategy: Option<StrategyId>,
 }
 
-#[derive(Debug)]
+#[derive(Debug, Clone, Copy)]
 struct Entry {
     at: Instant,
     strategy: Option<StrategyId>,
     /// Whether the product was requested since its expiry was last refreshed.
     needs_refresh: bool,
+    /// Those under `strategy`.
+    collisions: Collisions,
 }
 
 /// The most recent products, and all whose expiry refresh is pending.
@@ -39,18 +54,30 @@ struct Entry {
 pub struct RecentProducts(Mutex<HashMap<Product, Entry>>);
 
 impl RecentProducts {
-    /// Records that a product was requested under this strategy or, with `None`, put on sale.
-    pub(crate) fn touch(&self, product: &Product, strategy: Option<StrategyId>) {
+    /// Records a purchase of a product or, with `None`, that it was put on sale. Returns whether
+    /// purchases under that strategy have collided while there was stock.
+    pub(crate) fn touch(&self, product: &Product, purchase: Option<(StrategyId, &Ended)>) -> bool {
         let at = Instant::now();
-        let needs_refresh = strategy.is_some();
         let mut latest = self.0.lock();
-        if let Some(entry) = latest.get_mut(product) {
-            let strategy = strategy.or(entry.strategy);
-            let needs_refresh = needs_refresh || entry.needs_refresh;
-            *entry = Entry { at, strategy, needs_refresh };
-        } else {
-            latest.insert(product.clone(), Entry { at, strategy, needs_refresh });
+        let entry = match latest.get_mut(product) {
+            Some(entry) => entry,
+            None => latest.entry(product.clone()).or_insert(Entry {
+                at,
+                strategy: None,
+                needs_refresh: false,
+                collisions: Collisions::default(),
+            }),
+        };
+        entry.at = at;
+        if purchase.is_none_or(|(strategy, _)| entry.strategy != Some(strategy)) {
+            entry.collisions = Collisions::default();
         }
+        if let Some((strategy, ended)) = purchase {
+            entry.strategy = Some(strategy);
+            entry.needs_refresh = true;
+            entry.collisions.add(ended);
+        }
+        entry.collisions.were_for_stock()
     }
 
     /// The recent products, newest first. There are [`NAMES_MAX`] at most, because a lock service
@@ -87,6 +114,57 @@ impl Shop {
     #[must_use]
     pub fn list_products(&self) -> Vec<ListedProduct> {
         self.recent_products.list()
+    }
+
+    /// Marks the products of a decided order as recent, and notes whether it collided.
+    pub(super) fn note_products(
+        &self,
+        order: &Order,
+        receipt: &Receipt,
+        is_contended: bool,
+        recorder: &mut OrderRecorder,
+    ) {
+        let began_ns = recorder.progress.began_ns;
+        let has_collided = order.mistake.is_none()
+            && match order.strategy.definition().exclusion {
+                Exclusion::Version => {
+                    recorder.progress.reads > 1
+                        || matches!(receipt.failure, Some(Failure::Conflict))
+                }
+                // Taking turns within this process does not test the lock.
+                Exclusion::Lease if order.patience.policy == RetryPolicy::Fifo => {
+                    is_contended && receipt.retries > 0
+                }
+                _ => is_contended || matches!(receipt.failure, Some(Failure::Fenced)),
+            };
+        // Under `queue`, the consumer writes. That is no earlier than after the order's work.
+        let sold_ns =
+            recorder.progress.written_ns.unwrap_or(began_ns + receipt.work.as_nanos() as u64);
+        let sold_ns = (receipt.outcome == Outcome::Sold && !receipt.repeated).then_some(sold_ns);
+        let ended_ns = recorder.now();
+        for (index, item) in order.items.iter().enumerate() {
+            let generation = recorder.progress.generations.get(index).copied().flatten();
+            let ended = Ended { generation, began_ns, ended_ns, sold_ns, has_collided };
+            if self.recent_products.touch(&item.product, Some((order.strategy, &ended))) {
+                recorder.note_collision(index);
+            }
+        }
+    }
+
+    /// What this process has seen of a product's purchases in a store since its last reset.
+    pub(super) async fn observed(
+        &self,
+        product: &Product,
+        store: Store,
+        stock: &dyn Stock,
+    ) -> Option<Observed> {
+        let entry = self.recent_products.0.lock().get(product).copied()?;
+        let strategy = entry.strategy.filter(|it| it.definition().store == store)?;
+        // Another process may have reset the product since.
+        let generation = stock.generation(product).await.ok()??;
+        let has_contention_for_stock = entry.collisions.were_for_stock();
+        let observed = Observed { strategy, has_contention_for_stock };
+        entry.collisions.are_of(&generation).then_some(observed)
     }
 
     /// Periodically refreshes the expiry of requested products: 8 times per expiry period, or per
@@ -128,8 +206,18 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn oldest_products_are_evicted() {
         let latest = RecentProducts::default();
+        let ended = Ended {
+            generation: None,
+            began_ns: 0,
+            ended_ns: 0,
+            sold_ns: None,
+            has_collided: false,
+        };
         for number in 0..=NAMES_MAX {
-            latest.touch(&format!("p{number}").parse().unwrap(), Some(StrategyId::default()));
+            latest.touch(
+                &format!("p{number}").parse().unwrap(),
+                Some((StrategyId::default(), &ended)),
+            );
             advance(Duration::from_millis(1)).await;
             latest.touch(&Product::default(), None);
         }

@@ -7,6 +7,7 @@ use crate::{
     history::{
         Event, EventKind, Record,
         examples::{event, record},
+        store_clock::StoreClock,
     },
     mistake::Mistake,
     outcome::Outcome,
@@ -157,7 +158,31 @@ fn an_incomplete_history_can_show_a_collision_but_not_its_absence() {
     assert_eq!(judge(&SOLD_OUT, &[], 0).tested, Tested::Unknown);
     assert_eq!(judge(&SOLD_OUT, &[later("safe")], 1).tested, Tested::Unknown);
     assert_eq!(judge(&SOLD_OUT, &[winner("safe"), later("safe")], 9).tested, Tested::Unknown);
-    assert_eq!(judge(&SOLD_OUT, &[contended("safe")], 9).tested, Tested::Yes);
+    assert_eq!(judge(&SOLD_OUT, &[winner("safe"), contended("safe")], 9).tested, Tested::Yes);
+}
+
+#[test]
+fn a_contended_purchase_needs_evidence_of_stock() {
+    let alone = |tally, record| judge(&tally, &[record], 9).tested;
+    assert_eq!(alone(SOLD_OUT, contended("safe")), Tested::Unknown);
+    assert_eq!(alone(Tally { initial: 2, stock: 1, sold: 1 }, contended("safe")), Tested::Yes);
+    assert_eq!(alone(SOLD_OUT, Record { contended: Some(true), ..winner("safe") }), Tested::Yes);
+    assert_eq!(alone(SOLD_OUT, Record { follows_collision: true, ..later("safe") }), Tested::Yes);
+    let mut too_large = contended("safe");
+    too_large.events[0].kind = EventKind::Invoke { quantity: 2 };
+    assert_eq!(alone(Tally { initial: 2, stock: 1, sold: 1 }, too_large), Tested::Unknown);
+}
+
+#[test]
+fn the_clock_of_the_store_orders_a_collision_and_a_sale_on_two_machines() {
+    let offset = |us| Some(StoreClock { since_us: 0, least_us: us, most_us: us });
+    for (store_clock, expected) in
+        [(offset(0), Tested::Yes), (offset(200), Tested::Unknown), (None, Tested::Unknown)]
+    {
+        let winner = Record { store_clock: offset(100), ..winner("safe") };
+        let loser = Record { clock: "another".into(), store_clock, ..contended("safe") };
+        assert_eq!(judge(&SOLD_OUT, &[winner, loser], 2).tested, expected, "{store_clock:?}");
+    }
 }
 
 #[test]
