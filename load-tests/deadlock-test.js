@@ -10,7 +10,7 @@ import { milliseconds, oneOf, wholeNumber } from './lib/config.js';
 import { factsOf, statistic } from './lib/facts.js';
 import { allOf, countPurchase, guarded, internal, ledgerThresholds, reportOnly } from './lib/metrics.js';
 import { makeOrder } from './lib/parameters.js';
-import { auditProducts, countCollision, missedRaceThresholds, raceThresholds, uniqueProduct } from './lib/products.js';
+import { auditProducts, missedRaceThresholds, raceThresholds, uniqueProduct } from './lib/products.js';
 import { raceStart, waitFor } from './lib/race-load.js';
 import { summaryOfOne } from './lib/results.js';
 import { registerOptions, runOptions } from './lib/run.js';
@@ -89,7 +89,6 @@ export default guarded(function buy({ product, startAt }) {
   waitFor(startAt);
   const receipt = purchase(cart, `${product}-${Math.floor(buyer / 2)}`);
   countPurchase(cart, receipt);
-  countCollision(receipt, LOCK);
   deadlocks.add(receipt.wait_ms >= TTL_MS && receipt.contended ? 1 : 0, cart.tags);
 });
 

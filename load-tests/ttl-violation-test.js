@@ -11,7 +11,7 @@ import { column, summaryOfMany } from './lib/comparison.js';
 import { milliseconds, wholeNumber } from './lib/config.js';
 import { allOf, countPurchase, guarded, internal, ledgerThresholds, reportOnly, series } from './lib/metrics.js';
 import { makeOrder } from './lib/parameters.js';
-import { auditProducts, countCollision, missedRaceThresholds, raceThresholds, uniqueProduct } from './lib/products.js';
+import { auditProducts, missedRaceThresholds, raceThresholds, uniqueProduct } from './lib/products.js';
 import { registerOptions, runOptions } from './lib/run.js';
 import { chosenLocks, isAdded, requireStrategy } from './lib/strategies.js';
 import { counted } from './lib/text.js';
@@ -106,7 +106,6 @@ export default guarded(function buy({ product, strategies }) {
   const lock = exec.scenario.name;
   const receipt = purchase(ORDERS[lock], `${product}-${lock}`);
   countPurchase(ORDERS[lock], receipt);
-  countCollision(receipt, lock);
   if (isAdded(lock)) countExpiry(strategies[lock], receipt);
 });
 

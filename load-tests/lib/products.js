@@ -3,7 +3,7 @@
 
 import { sleep } from 'k6';
 import exec from 'k6/execution';
-import { Counter, Gauge } from 'k6/metrics';
+import { Counter } from 'k6/metrics';
 
 import { listStrategies, readLedgers, readStocks, reset, tryMetrics } from './client.js';
 import { PRODUCT, START_AT, markUsed, wholeNumber } from './config.js';
@@ -14,8 +14,10 @@ markUsed('PRODUCT');
 markUsed('BASE_URL');
 
 // A broken lock passes any run in which no two purchases overlap. Thresholds on these make such a run inconclusive.
-/** 1 if a purchase met another one. A gauge, so that the audit overrules the responses, which come before it. */
-const collisions = internal(new Gauge('collisions'));
+/** Races in which a purchase met another while there was stock. A response does not show that, so only the audit counts. */
+const collisions = internal(new Counter('collisions'));
+/** Races of which the server has too few records to say that. */
+const unrecordedRaces = internal(new Counter('unrecorded_races'));
 /** Runs that had to lose an update, because nothing kept their purchases apart, and lost none. */
 const missedRaces = internal(new Counter('missed_races'));
 /** Races in which the queue of `fifo` kept all purchases apart, and left the lock nothing to decide. */
@@ -87,13 +89,13 @@ function hasOneProcess() {
 /**
  * With `--history=0`, the server has no record of a product's strategy and processes.
  * @param {{lock: string, retry?: string}} tags
- * @returns {string} What `tested` would be, as far as that follows from those two.
+ * @returns {string | undefined} What `tested` would be, if that follows from those two.
  */
 function testedWithoutHistory({ lock, retry }) {
   const { exclusion, guarantee } = listStrategies().find(({ name }) => name === lock);
   if (exclusion === 'atomic') return 'yes';
   if (exclusion === 'none' || (guarantee === 'exact_on_one_server' && !hasOneProcess())) return 'race_missed';
-  return exclusion === 'lease' && retry === 'fifo' && hasOneProcess() ? 'took_turns' : 'unknown';
+  return exclusion === 'lease' && retry === 'fifo' && hasOneProcess() ? 'took_turns' : undefined;
 }
 
 /** Reads and counts the ledgers, and what their audits say of the lock. */
@@ -106,7 +108,8 @@ function countAudits(names, tags, mustBeExact) {
   }
   ledgers.forEach((ledger) => countLedger(ledger, tags, mustBeExact));
   const audited = TESTED.find((it) => ledgers.some(({ audit }) => audit.tested === it));
-  const tested = audited === 'unknown' && ledgers.every(({ audit }) => audit.events === 0) ? testedWithoutHistory(tags) : audited;
+  const lacksHistory = ledgers.every(({ audit }) => audit.events === 0 && audit.lost_updates === 0);
+  const tested = (lacksHistory && testedWithoutHistory(tags)) || audited;
   countTested(tested, tags);
   if (tested === 'race_missed') missedRaces.add(1, { lock: tags.lock });
   return { ledgers, tested };
@@ -115,7 +118,8 @@ function countAudits(names, tags, mustBeExact) {
 /** Feeds `raceThresholds`. Each doubt crosses one threshold. */
 function countRace(tested, lock) {
   if (tested === 'took_turns') queuedRaces.add(1, { lock });
-  if (tested !== 'unknown') collisions.add(tested === 'no_overlap' ? 0 : 1, { lock });
+  if (tested === 'unknown') unrecordedRaces.add(1, { lock });
+  if (tested !== 'no_overlap') collisions.add(1, { lock });
 }
 
 /**
@@ -132,22 +136,17 @@ export function auditProducts(names, tags, mustBeExact = true) {
   return ledgers;
 }
 
-/** For a script that saw no response. A run was a race if it sold out a single product, and is in doubt only by its history. */
+/** For a script that saw no response. A run was a race if it sold out a single product. */
 export function auditSplitRun(names, lock) {
   const { ledgers: [{ stock }, ...others], tested } = countAudits(names, { lock }, true);
   const isRace = others.length === 0 && stock.sold >= stock.initial;
-  if (isRace && tested !== 'unknown') countRace(tested, lock);
+  if (isRace) countRace(tested, lock);
   else collisions.add(1, { lock });
 }
 
 /** Audits a run's own products. Others may still be buying those of PRODUCT. */
 export function closeProducts(names, tags) {
   if (!PRODUCT) auditProducts(names, tags);
-}
-
-/** A response shows a collision even if the history is off, but not whether there was still stock. */
-export function countCollision({ outcome, retries, contended }, lock) {
-  if ((contended ?? retries > 0) || outcome === 'conflict' || outcome === 'fenced') collisions.add(1, { lock });
 }
 
 /** What every run needs of these strategies: one that protects nothing must lose an update. */
@@ -157,12 +156,16 @@ export function missedRaceThresholds(locks) {
 
 /** What a race needs in addition. */
 export function raceThresholds(lock) {
-  return { [series('collisions', { lock })]: ['value>0'], [series('queued_races', { lock })]: ['count==0'] };
+  return {
+    [series('collisions', { lock })]: ['count>0'],
+    [series('queued_races', { lock })]: ['count==0'],
+    [series('unrecorded_races', { lock })]: ['count==0'],
+  };
 }
 
 /** With PRODUCT, omits the thresholds that need an audit, which is for verdict.js to make. */
 export function forThisMachine(thresholds) {
-  const needsAudit = /^(audits_ok|units_(over)?sold|lost_updates|collisions|(missed|queued)_races|mistake_overlaps)\b/;
+  const needsAudit = /^(audits_ok|units_(over)?sold|lost_updates|collisions|(missed|queued|unrecorded)_races|mistake_overlaps)\b/;
   return Object.fromEntries(Object.entries(thresholds).filter(([name]) => !(PRODUCT && needsAudit.test(name))));
 }
 

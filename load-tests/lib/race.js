@@ -8,7 +8,7 @@ import { factsOf, statistic, thresholdsOf } from './facts.js';
 import { abort, allOf, countPurchase, everyVu, internal, reportOnly } from './metrics.js';
 import { allSettings, makeOrder, millisecondsOf, readParameters, readRetry, requireAllSettings } from './parameters.js';
 import {
-  closeProducts, countCollision, forThisMachine, missedRaceThresholds, openProducts, ownStock, productNotes,
+  closeProducts, forThisMachine, missedRaceThresholds, openProducts, ownStock, productNotes,
   raceThresholds, requireCommonProduct,
 } from './products.js';
 import { CLIENTS_MAX, joinRace, leaveRace, raceLoad, raceProblem, raceStart, requireRaceLoad, sendersOf } from './race-load.js';
@@ -136,7 +136,6 @@ export class Race {
     for (const response of responses) {
       const receipt = receiptOf(response);
       countPurchase(this.order(sale), receipt);
-      countCollision(receipt, this.lock);
       if (this.mistake === 'fail-open') failedOpen.add(receipt.degraded ? 1 : 0);
     }
     leaveRace(sale.load);

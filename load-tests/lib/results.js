@@ -157,15 +157,6 @@ function shedNotes(metrics) {
 }
 
 /**
- * @param {object} facts What `factsOf` returned.
- * @returns {string} The audit's `tested`, unless it lacks records, and the responses show a collision.
- */
-function testedOf({ ledger: { tested }, contention, retries, outcomes }) {
-  const hasCollided = (contention ?? retries + outcomes.conflict) > 0;
-  return hasCollided && tested === 'unknown' ? 'yes' : tested;
-}
-
-/**
  * @param {object} metrics
  * @param {object[]} [rows] Those of a comparison. One that tested a strategy is enough for it.
  * @param {string} [lock]
@@ -178,7 +169,7 @@ function untestedOf(metrics, rows = [], lock) {
   const byLock = new Map();
   for (const trial of trials) {
     const name = trial.lock ?? lock;
-    byLock.set(name, TESTED.find((it) => it === testedOf(trial) || it === byLock.get(name)));
+    byLock.set(name, TESTED.find((it) => it === trial.ledger.tested || it === byLock.get(name)));
   }
   return Object.entries(CAVEATS).map(([tested, caveat]) => {
     const names = [...byLock].filter(([, it]) => it === tested).map(([name]) => `\`${name}\``);

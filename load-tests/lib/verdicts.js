@@ -30,6 +30,8 @@ const DOUBTS = {
   queued_races: () => 'with `fifo`, the purchases of one process take turns, so the lock was not tested. ' +
     'Use another RETRY, or start the server with --servers 2',
   collisions: () => 'no purchase met another while there was stock, so the lock was not tested. Raise DELAY or VUS',
+  unrecorded_races: () => 'the server has too few records to show that purchases met while there was stock. ' +
+    'Start it with a larger --history',
   latency_samples: (_, { threshold, value }) => `a limit on that percentile of the latency needs ${threshold.split('>=')[1]} purchases, ` +
     `but only ${value} were measured. Raise the rate or the duration`,
 };

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::stub_servers::Stub;
+use super::{purchase_gate::overlapping, stub_servers::Stub};
 use crate::support::{
     cpu_budget::{Share, reserve},
     k6::{ABORTED, answer, k6},
@@ -64,11 +64,11 @@ async fn a_race_needs_a_collision_but_a_load_does_not() {
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
-async fn contended_responses_count_only_if_the_audit_lacks_records() {
+async fn contended_responses_are_no_evidence() {
     let _cpu = reserve(Share::Core).await;
     for (tested, verdict) in [
         ("no_overlap", "INCONCLUSIVE: no purchase met another while there was stock"),
-        ("unknown", "PASS: 1 of 1 sold, none oversold\n"),
+        ("unknown", "INCONCLUSIVE: the server has too few records"),
     ] {
         let mut response = answer();
         response["tested"] = json!(tested);
@@ -99,6 +99,16 @@ async fn only_an_atomic_write_needs_no_collision() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_race_needs_no_history() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&["--history=0"]);
+    let run = overlapping(&server, 2, "oversell-test.js", &["VUS=2", "TTL=60s"]).await;
+    run.assert_exit_code(0).assert_verdict("PASS: 1 of 1 sold, none oversold\n");
+}
+
+#[tokio::test]
 async fn a_server_that_gives_no_codes_is_rejected() {
     let _cpu = reserve(Share::Core).await;
     let mut response = answer();
@@ -117,7 +127,6 @@ async fn fifo_needs_a_second_process() {
         (&[][..], "INCONCLUSIVE: with `fifo`"),
         (&["--history=0"], "INCONCLUSIVE: with `fifo`"),
         (&["--servers=2"], "PASS"),
-        (&["--servers=2", "--history=0"], "PASS"),
     ] {
         let server = Server::start(flags);
         server.wait_until_ready().await;
