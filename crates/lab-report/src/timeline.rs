@@ -29,6 +29,8 @@ const UNLOCKED_TITLE: &str = "Timeline without a lock";
 const ATOMIC_TITLE: &str = "Atomic writes";
 
 const ROW_LOCK: Meaning = Meaning::event("holds the row lock", "{who} acquires the row lock{on}");
+const UNIT_LOCK: Meaning =
+    Meaning::event("holds the row of its unit", "{who} locks the row of a free unit{on}");
 const ATOMIC: Meaning =
     Meaning::event("atomic operation", "{who} sends its purchase{of} to the data store");
 const ATTEMPT: Meaning =
@@ -54,11 +56,15 @@ pub fn from_history(
     name: impl Fn(&str) -> Option<String>,
 ) -> Option<Timeline> {
     let traces = Traces::new(history);
-    let sales = instants(traces.iter().flat_map(Trace::sales).map(|sale| (sale.sold, sale.at_ns)));
+    let in_ledger_order = traces.iter().filter(|trace| !locks_units(trace));
+    let sales =
+        instants(in_ledger_order.flat_map(Trace::sales).map(|sale| (sale.sold, sale.at_ns)));
     let row_grants = lock_free::row_grants(&traces);
     let lane = |trace| {
         let mut lane = lease_lane(trace).unwrap_or_else(|| lock_free::lane(trace, &row_grants));
-        lane.marks.splice(0..0, read_marks(trace));
+        if !locks_units(trace) {
+            lane.marks.splice(0..0, read_marks(trace));
+        }
         lane.marks.extend(sold(tally, &sales, trace));
         lane.marks.extend(outcome_marks::of(trace));
         (trace, lane)
@@ -105,6 +111,7 @@ pub fn from_history(
         _ if is_lock_free && traces.iter().any(is_custom) => {
             ("Sales timeline", Meaning::label("buying"))
         }
+        (_, true) if traces.iter().all(locks_units) => ("Lock timeline", UNIT_LOCK),
         (_, true) => ("Lock timeline", ROW_LOCK),
         _ if skips_row_lock => (UNLOCKED_TITLE, ATOMIC),
         _ if is_lock_free && excludes_by(Exclusion::Version) => ("Optimistic attempts", ATTEMPT),
@@ -165,6 +172,11 @@ fn locks_rows(trace: &Trace<'_>) -> bool {
         && strategy(trace).is_some_and(|id| {
             id.definition().family() == Family::LockFree && id.definition().locks_rows()
         })
+}
+
+/// Whether the order claims unit rows. It reads no stock, and may commit before a lower unit.
+fn locks_units(trace: &Trace<'_>) -> bool {
+    strategy(trace).is_some_and(|id| id.definition().locks_units())
 }
 
 fn is_custom(trace: &Trace<'_>) -> bool {

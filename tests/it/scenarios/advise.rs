@@ -94,7 +94,14 @@ async fn row_gets_database_advice_first() {
     let report = report(&LOAD, &[&case[..], &available].concat()).await;
     let parts = list(&report, "parts");
     assert!(answer(&report).starts_with("No lock needed: use one atomic update"));
-    let fits = ["postgres-atomic", "mutex", "postgres-row", "postgres-optimistic"];
+    let fits = [
+        "postgres-atomic",
+        "mutex",
+        "postgres-row",
+        "postgres-optimistic",
+        "postgres-skip-locked",
+        "postgres-serializable",
+    ];
     assert_eq!(names(&parts[1]), fits);
     let out = ["safe", "watchdog", "redlock", "postgres-advisory", "mysql-row"];
     assert!(out.iter().all(|name| names(&parts[2]).contains(name)));

@@ -61,6 +61,8 @@ async fn the_audit_passes_while_an_earlier_unit_is_unsold() {
         assert_sold(&audit, 1);
         assert_eq!(audit["stock"], 2, "{audit}");
         holder.resume().await.assert_outcome("sold");
+        let export = server.get(&format!("/history/p?lock={lock}&format=edn")).await.text;
+        assert!(export.starts_with("; SKIP LOCKED"), "{export}");
     })
     .await;
 }

@@ -23,6 +23,8 @@
 //!   the history does not have the time at which such a write was sent. If the reply to an atomic
 //!   step was lost, its value is unknown: it is a `:purchase` with `:info`, but no `:write`, and a
 //!   comment in the export says that the register is incomplete.
+//! - Under SKIP LOCKED, the stock counts as if units were sold in their order, so it fits neither
+//!   the inventory nor the register. A comment in the export says so.
 //! - An operation is left out if the history no longer has its invocation.
 //! - Times of different clocks cannot be compared. If there are several clocks, a comment in the
 //!   export says so.
@@ -36,6 +38,7 @@ use crate::{
         trace::{End, Origin, Trace, TracedEvent, Traces, last_read},
     },
     outcome::Outcome,
+    strategy::StrategyId,
 };
 use locklab_locks::step::Step;
 
@@ -87,6 +90,11 @@ pub fn edn(history: &[Record]) -> String {
     // Processes are numbered by their first operation, so that a reader finds them in that order.
     processes.sort_unstable_by_key(|ops| (ops[0].began_ns, ops[0].clone()));
     let mut text = warnings(traces.clocks().count(), unseen_writes);
+    let locks_units =
+        |lock: &str| lock.parse().is_ok_and(|it: StrategyId| it.definition().locks_units());
+    if history.iter().any(|record| locks_units(&record.lock)) {
+        text.insert_str(0, "; SKIP LOCKED: units sell in any order, so the stock is no register\n");
+    }
     write(&mut text, &processes);
     text
 }
