@@ -1,4 +1,4 @@
-use enum_map::Enum;
+use enum_map::EnumMap;
 use serde_json::{Value, json};
 use strum::VariantArray;
 
@@ -92,7 +92,7 @@ fn a_healthy_run_has_no_finding() {
 
 #[test]
 fn no_run_is_healthy_if_over_one_percent_fail() {
-    let reasons = (0..Reason::LENGTH).map(Reason::from_usize);
+    let reasons = EnumMap::<Reason, ()>::default().into_iter().map(|(reason, ())| reason);
     for reason in reasons.filter(|it| *it != Reason::Disconnected) {
         for strategy in Definition::all() {
             let findings = idle(strategy.name).failed(reason, 11.0).find(Interface::Http);
