@@ -198,6 +198,10 @@ bench: install-backends install-bench ## measure everything in docs/benchmarks.m
 	PARTS='$(or $(PARTS),connections waits)' benches/purchases docs/benchmarks.md
 	target/$(PROFILE)/scaling soak docs/overhead.md
 
+bench-advice: install-backends install-bench ## follow the advice of /bottleneck on random workloads, for docs/bottlenecks.md. SEED is the first seed
+	$(BENCH_TOOLS)
+	target/$(PROFILE)/scaling advice docs/bottlenecks.md
+
 bench-instructions: install-bench ## count the instructions and cache misses of a purchase. LOCK selects the strategy
 	@scripts/need valgrind valgrind
 	$(BENCH_TOOLS)
@@ -215,5 +219,5 @@ overload-matrix: install-backends build ## load every strategy and retry policy 
   test-client-cases test-kind-cases test-lock-cases test-other-cases test-pairs test-files case record-case \
   test-current-cases test-nemesis \
   test-packages test-sql-parser lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check \
-  test-image nemesis packages soak fuzz docs bench bench-real-bugs bench-instructions \
+  test-image nemesis packages soak fuzz docs bench bench-real-bugs bench-advice bench-instructions \
   bench-overload overload-matrix test-release-features

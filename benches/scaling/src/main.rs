@@ -1,6 +1,7 @@
-//! The parts of `make bench`: `scaling strategies`, `scaling baseline` and `scaling soak`. The module
-//! of each name describes it.
+//! The benchmarks: `scaling strategies`, `scaling baseline`, `scaling advice` and
+//! `scaling soak`. The module of each name describes it.
 
+mod advice;
 mod baseline;
 mod buyers;
 mod figures;
@@ -24,8 +25,9 @@ async fn main() -> Result<ExitCode, Cause> {
     match arguments[..] {
         ["soak", ref page @ ..] => return Ok(soak::run(page.first().copied()).await),
         ["strategies", ref page @ ..] => strategies::run(page.first().copied()).await?,
+        ["advice", ref page @ ..] => return advice::run(page.first().copied()).await,
         ["baseline", ref page @ ..] => baseline::run(page.first().copied()).await?,
-        _ => return Err("usage: scaling strategies|baseline|soak [PAGE]".into()),
+        _ => return Err("usage: scaling strategies|baseline|advice|soak [PAGE]".into()),
     }
     Ok(ExitCode::SUCCESS)
 }
