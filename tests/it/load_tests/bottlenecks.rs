@@ -70,26 +70,26 @@ async fn a_long_poll_is_named() {
     assert_named(run, "retry_delay", "`RETRY=notify`");
 }
 
-/// Twelve clients arrive during one hold, and give up at once.
+/// Twelve purchases arrive during one hold, and give up at once.
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn k6_compare_and_the_pages_give_the_same_findings() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
-    let hot = "--vus=12 --iterations=12 PRODUCTS=1 DELAY=3s TTL=60s RETRY=none";
-    let run = load(&server, hot).await.assert_output("lock_busy 11");
+    let hot = "--vus=12 --iterations=13 PRODUCTS=1 DELAY=3s TTL=60s RETRY=none";
+    let run = load(&server, hot).await.assert_output("lock_busy 12");
     assert!(run.text.find("  failed ") < run.text.find("  purchases "), "{}", run.text);
-    assert_eq!(run.report["failures"], json!({ "lock_busy": 11 }));
+    assert_eq!(run.report["failures"], json!({ "lock_busy": 12 }));
     assert_eq!(run.report["change"], json!({ "retry": "notify" }));
     assert_eq!(run.report["others"], json!([{ "cause": "lock", "change": { "lock": "atomic" } }]));
 
-    let flags = "compare --lock=safe --retry=none --rate=120 --duration=100ms --work=3s --ttl=60s \
+    let flags = "compare --lock=safe --retry=none --rate=130 --duration=100ms --work=3s --ttl=60s \
                  --wait=10s --runs=1 --json";
     let compared = read(&output(command(&Vec::from_iter(flags.split_whitespace()))).await).1;
     let tables = list(list(&compared, "parts").last().unwrap(), "tables");
     let compared = tables.iter().find(|table| table["id"] == "bottlenecks").unwrap().to_string();
-    let failed = "failed (11 lock busy)";
+    let failed = "failed (12 lock busy)";
     until(failed, async || server.get("/problems").await.text.contains(failed)).await;
     let live = server.get("/live").await.text;
     let problems = server.get("/problems").await.text;
