@@ -5,7 +5,10 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 use serde_json::Value;
 
-use super::{cause::Cause, run::Run};
+use super::{
+    cause::Cause,
+    run::{BACKOFF_ATTEMPTS, Run},
+};
 use crate::strategy::server::Store;
 use locklab_locks::wait::{RetryOptions, RetryPolicy};
 
@@ -127,10 +130,8 @@ impl Run<'_> {
 
     fn longer_ttl(self) -> Change {
         let totals = self.totals;
-        // A purchase that loses its lease stops working, so its hold can be shorter than its work.
-        let hold = self.service_time().max(totals.mean(totals.delay));
         let before = totals.mean(totals.ttl);
-        let ttl = (TTL_MARGIN * hold.max(before)).ceil().clamp(TTLS[0], TTLS[1]);
+        let ttl = (TTL_MARGIN * self.full_hold().max(before)).ceil().clamp(TTLS[0], TTLS[1]);
         if ttl > before { Change::default().with("ttl", duration(ttl)) } else { Change::default() }
     }
 
@@ -161,7 +162,7 @@ impl Run<'_> {
     fn quick_retries(self) -> Change {
         let attempt = self.service_time();
         let change = self.patience().with("retry", "jitter");
-        change.with("base", duration(attempt)).with("cap", duration(4.0 * attempt))
+        change.with("base", duration(attempt)).with("cap", duration(BACKOFF_ATTEMPTS * attempt))
     }
 
     pub(super) fn atomic_strategy(self) -> &'static str {

@@ -188,7 +188,7 @@ impl Run<'_> {
             Cause::Conflicts => "An atomic update never conflicts, but does its work after the \
                                  sale. Otherwise, spread the load over more products."
                 .to_owned(),
-            Cause::Lock => self.lock_advice(),
+            Cause::Lock => self.lock_advice(interface),
             Cause::Rejections => {
                 "Use fewer clients, or raise the limit that the error names, such \
                                   as `--max-in-flight`."
@@ -240,7 +240,7 @@ impl Run<'_> {
         }
     }
 
-    fn lock_advice(self) -> String {
+    fn lock_advice(self, interface: Interface) -> String {
         let Totals { time, holds, hold_time, .. } = self.totals;
         if *holds == 0.0 {
             return "Find the holder on Locklab's page `/locks`.".to_owned();
@@ -252,9 +252,19 @@ impl Run<'_> {
         } else {
             "move the backend closer"
         };
+        let skip_locked = match self.strategy.exclusion {
+            Exclusion::Row => {
+                let lock = format!("lock={}-skip-locked", self.strategy.store.name());
+                format!(
+                    " {} locks a row per unit, and works before the sale.",
+                    interface.option(&lock)
+                )
+            }
+            _ => String::new(),
+        };
         format!(
-            "An atomic update holds no lock, but does its work after the sale. To keep the lock, \
-             {shorten}, or spread the load over more products."
+            "An atomic update holds no lock, but does its work after the sale.{skip_locked} To keep \
+             the lock, {shorten}, or spread the load over more products."
         )
     }
 

@@ -29,9 +29,9 @@ const ROW_WAIT_SHARE: f64 = 0.4;
 enum Rank {
     /// No other change shows an effect until this is repaired.
     Outage,
-    Parameter,
-    /// A lack of CPU lengthens every other wait.
+    /// A lack of CPU lengthens every hold, and so every other wait.
     Cpu,
+    Parameter,
     /// The queue of a saturated lock also fills Locklab's limits, and the generator's.
     SaturatedLock,
     Other,
@@ -188,7 +188,7 @@ impl Run<'_> {
     }
 
     fn lacks_cpu(self) -> bool {
-        self.service_lag() >= WAIT_MIN.max(self.service_time()) / 2.0
+        self.service_lag() >= WAIT_MIN.max(self.full_hold()) / 2.0
     }
 
     /// Replies then queue inside Locklab, so holds and round trips say nothing.

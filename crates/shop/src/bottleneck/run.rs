@@ -13,6 +13,8 @@ use locklab_locks::wait::RetryPolicy;
 
 /// A lock that this share of the purchases find held is saturated.
 const SATURATED_SHARE: f64 = 0.9;
+/// An optimistic purchase needs a backoff of up to this many attempts, to get clear of its rivals.
+pub(super) const BACKOFF_ATTEMPTS: f64 = 4.0;
 
 /// What only the load generator knows. It can add a finding about the generator, or about the machine
 /// that the generator shares with the purchases.
@@ -67,6 +69,11 @@ impl Run<'_> {
         let Totals { time, holds, hold_time, .. } = self.totals;
         let sum = if *holds > 0.0 { *hold_time } else { time[Part::Backend] + time[Part::Work] };
         ratio(sum, self.services())
+    }
+
+    /// Like [`Self::service_time`], but at least the work, which a failed purchase may not finish.
+    pub(super) fn full_hold(self) -> f64 {
+        self.service_time().max(self.totals.mean(self.totals.delay))
     }
 
     /// How much of [`Self::service_time`] was work.
@@ -142,7 +149,8 @@ impl Run<'_> {
 
     /// A delay below the hold time leaves the lock idle only briefly.
     pub(super) fn sleeps_long(self) -> bool {
-        ratio(self.totals.time[Part::Retry], self.totals.retries) > self.service_time()
+        let holds = if self.checks_versions() { BACKOFF_ATTEMPTS } else { 1.0 };
+        ratio(self.totals.time[Part::Retry], self.totals.retries) > holds * self.service_time()
     }
 
     /// Random arrivals find a lock held as often as it is held, whatever their retry policy.

@@ -156,6 +156,8 @@ fn conflicts_are_retried_unless_most_purchases_meet_one() {
     let atomic = json!({ "lock": "postgres-atomic" });
     work().retried(950.0, 4e3).has(&[Conflicts]).changes(&atomic);
     work().retried(10.0, 10.0).has(&[]);
+    let backs_off = work().retried(400.0, 1e3).with(|it| it.time[Part::Retry] = 100.0);
+    backs_off.has(&[Conflicts]).changes(&atomic);
     let once = work().policy(RetryPolicy::None).failed(Reason::Conflict, 200.0).retried(200.0, 0.0);
     once.has(&[Conflicts]).changes(&json!({ "retry": "jitter", "base": "101ms", "cap": "404ms" }));
 }
@@ -184,6 +186,8 @@ fn a_lack_of_cpu_comes_before_the_waits_that_it_lengthens() {
         |work| case("safe", &[(Part::Lock, 300.0), (Part::Work, work), (Part::Backend, 3.0)]);
     queue(2.0).lag(0.1).has(&[Lock]);
     queue(2.0).lag(1.0).has(&[Cpu, Lock]);
+    let busy = queue(2.0).policy(RetryPolicy::None).failed(Reason::LockBusy, 500.0);
+    busy.lag(1.0).has(&[Cpu, ShortWait, Lock]);
     queue(50.0).lag(1.0).has(&[Lock]);
     let Case(lock, totals, _) = queue(2.0);
     Case(lock, totals, Generator { cpu_demand: Some(0.9), ..Generator::default() })
@@ -192,6 +196,21 @@ fn a_lack_of_cpu_comes_before_the_waits_that_it_lengthens() {
     case("safe", &[(Part::Backend, 100.0)]).lag(0.2).has(&[Backend]);
     case("safe", &[(Part::Backend, 100.0)]).lag(18.0).has(&[Cpu]);
     case("etcd", &[(Part::Locklab, 300.0)]).blocked(Blocker::AttemptLimit, 299.0).has(&[Backend]);
+}
+
+#[test]
+fn purchases_that_fail_before_their_work_show_no_lack_of_cpu() {
+    let hasty = case("queue", &[(Part::Backend, 3.0)]).failed(Reason::QueueFull, 900.0).lag(2.0);
+    hasty.with(|it| (it.wait, it.delay) = (0.0, 150.0)).has(&[ShortWait, Lock]);
+}
+
+#[test]
+fn a_hot_row_under_a_row_lock_is_told_of_skip_locked() {
+    for store in ["postgres", "mysql"] {
+        let hot = case(&format!("{store}-row"), &[(Part::Lock, 90.0), (Part::Work, 20.0)]);
+        let strategy: StrategyId = format!("{store}-skip-locked").parse().unwrap();
+        assert!(hot.find(Interface::Http)[0].advice.contains(strategy.name()));
+    }
 }
 
 #[test]
