@@ -191,13 +191,16 @@ mod tests {
 
     #[test]
     fn the_page_has_the_round_trips_that_the_tests_assert() {
+        let (uncontended, _) = PAGE.split_once("\n## Hot key").unwrap();
         let rows = Definition::built_in()
-            .filter(|strategy| PAGE.contains(&format!("\n| `{}`", strategy.name)));
+            .filter(|strategy| uncontended.contains(&format!("\n| `{}`", strategy.name)));
         assert!(rows.count() >= 21, "a strategy has lost its row; run `make bench`");
         for strategy in Definition::built_in() {
             let start = format!("| `{}`", strategy.name);
             // A new strategy has no row until the next `make bench`.
-            let Some(line) = PAGE.lines().find(|line| line.starts_with(&start)) else { continue };
+            let Some(line) = uncontended.lines().find(|line| line.starts_with(&start)) else {
+                continue;
+            };
             let actual = strategy.round_trips;
             let needed = strategy.round_trips_needed;
             let end = format!("| {actual} | {needed} |");

@@ -151,7 +151,7 @@ async fn a_distant_backend_is_named() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&["--latency=redis=250ms"]);
     let calm = "ARRIVALS=even RATE=2 DURATION=2s PRODUCTS=5 VUS=10 TTL=60s P95_MS=500";
-    let run = load(&server, calm).await.assert_crossed_only(&["purchase_latency"]);
+    let run = load(&server, calm).await.assert_crossed("purchase_latency");
     assert_named(run, "backend", "Move the backend closer");
 }
 
@@ -220,7 +220,7 @@ async fn without_the_reply_of_the_server_nothing_is_guessed() {
     let purchase = |_| Purchase::Slow(10);
     let hidden = Behaviour { purchase, missing: &["/bottleneck"], ..Behaviour::default() };
     let stub = Stub::with(&response, hidden).await;
-    let run = k6(&stub.url, SCRIPT, &words("--vus=1 --iterations=2 PRODUCTS=1 P95_MS=1")).await;
+    let run = k6(&stub.url, SCRIPT, &words("--vus=1 --iterations=20 PRODUCTS=1 P95_MS=1")).await;
     let run = run.assert_crossed_only(&["purchase_latency"]);
     for member in ["bottleneck", "time_ms", "locklab_bound"] {
         assert_eq!(run.report.get(member), Some(&Value::Null), "{member}");

@@ -232,7 +232,7 @@ fn invalid_url_is_a_usage_error() {
             format!("redis://u:{PASSWORD}@127.0.0.1:1/d"),
             format!("{scheme}//u:{PASSWORD}@127.0.0.1:1/d"),
             format!("{scheme}://u:{PASSWORD}@127.0.0.1:port/d"),
-            format!("{scheme}://u:{PASSWORD}@/:0/d?{scheme}={PASSWORD}"),
+            format!("{scheme}://u:{PASSWORD}@:port/d?{scheme}={PASSWORD}"),
             PASSWORD.to_owned(),
         ] {
             let printed = usage_error(&[flag, &url]);

@@ -62,7 +62,7 @@ async fn a_server_that_starts_during_a_scenario_keeps_its_tables() {
         compare.stdout(Stdio::null()).stderr(Stdio::null());
         let mut compare =
             tokio::process::Command::from(compare).kill_on_drop(true).spawn().unwrap();
-        until("it has tables", async || tables(&database, "locklab_run%").await == 5).await;
+        until("it has tables", async || tables(&database, "locklab_run%").await == 6).await;
         let server = locklab(&redis, &database, database.url());
         server.reset_for(&lock, "kept", 9).await;
         kill(Pid::from_raw(compare.id().unwrap() as i32), Signal::SIGINT).unwrap();

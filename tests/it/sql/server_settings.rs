@@ -123,7 +123,7 @@ async fn postgres_with_other_defaults_does_not_oversell() {
     assert_all_exact(&server, &database, "20ms").await;
     let count_sql = "SELECT count(*) FROM pg_tables WHERE schemaname = 'shop'";
     let tables: i64 = sqlx::query_scalar(count_sql).fetch_one(&mut session).await.unwrap();
-    assert_eq!(tables, 5);
+    assert_eq!(tables, 6);
 }
 
 /// A wait for an advisory lock is a transaction, so no timeout of the server may apply to it. This

@@ -74,8 +74,9 @@ mod tests {
     fn every_benchmarked_strategy_has_figures() {
         let count = Definition::built_in().filter_map(|strategy| measured(strategy.name)).count();
         assert!(count >= 21, "a strategy has lost its figures; run `make bench`");
+        let (measurements, _) = PAGE.split_once("\n## Hot key").unwrap();
         for strategy in Definition::built_in()
-            .filter(|strategy| PAGE.contains(&format!("| `{}`", strategy.name)))
+            .filter(|strategy| measurements.contains(&format!("| `{}`", strategy.name)))
         {
             let found = measured(strategy.name)
                 .map(|it| [it.hot_key_throughput, it.uncontended_throughput, it.p50_ms]);
