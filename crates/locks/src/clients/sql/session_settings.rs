@@ -318,8 +318,9 @@ pub(super) fn start(dialect: Dialect, isolation: Isolation) -> &'static str {
         (Dialect::Postgres, Isolation::Snapshot) => {
             "BEGIN ISOLATION LEVEL REPEATABLE READ, READ ONLY"
         }
+        // A sequential scan, which a small table gets, would conflict with a write to any row.
         (Dialect::Postgres, Isolation::Serializable) => {
-            "BEGIN ISOLATION LEVEL SERIALIZABLE, READ WRITE"
+            "BEGIN ISOLATION LEVEL SERIALIZABLE, READ WRITE; SET LOCAL enable_seqscan = off"
         }
         (Dialect::MySql, Isolation::Serializable) => {
             "SET TRANSACTION ISOLATION LEVEL SERIALIZABLE; START TRANSACTION"
