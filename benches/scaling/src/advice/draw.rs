@@ -16,6 +16,8 @@ const DURATION: Duration = Duration::from_secs(4);
 /// The range of the load, as a share of what the work alone allows a product's lock.
 const LOADS: [f64; 2] = [0.1, 2.0];
 const LIGHT_LOAD: f64 = 0.05;
+/// At a higher rate, a run that is light for its locks can still fill a connection pool.
+const LIGHT_RATE: f64 = 10.0;
 /// Every so many workloads, one is light.
 const LIGHT_EVERY: u64 = 8;
 
@@ -71,7 +73,7 @@ impl Workload {
             }
         }
         // The number of products brings the rate close to this one, at the load that was drawn.
-        let rate = pick(rng, &[25.0, 40.0]);
+        let rate = if is_light { LIGHT_RATE } else { pick(rng, &[25.0, 40.0]) };
         let demand = cart as f64 * f64::from(work_ms) / 1e3;
         let products = ((rate * demand / load).round() as usize).max(cart);
         let count = (load * products as f64 / demand * DURATION.as_secs_f64()).round() as usize;
