@@ -8,6 +8,8 @@ mod open_file;
 mod platform;
 pub mod revision;
 
+use std::{collections::HashMap, time::Duration};
+
 #[cfg(target_os = "linux")]
 pub use open_file::may_be_open;
 pub use platform::*;
@@ -19,6 +21,35 @@ pub struct TcpSocket {
     pub remote_port: u16,
     pub is_listening: bool,
     pub inode: u64,
+}
+
+/// The scheduler's statistics of the threads of a process and of its descendants, by thread id.
+#[derive(Debug, Clone, Default)]
+pub struct RunQueues(HashMap<i32, RunQueue>);
+
+/// How long a thread has waited for a core so far, and in how many turns.
+#[derive(Debug, Clone, Copy, Default)]
+struct RunQueue {
+    wait: Duration,
+    turns: u64,
+    is_descendant: bool,
+}
+
+impl RunQueues {
+    /// How long a thread that was ready has waited for a core on average since `earlier`: in the
+    /// process itself, and in its descendants. Zero if it is not known.
+    #[must_use]
+    pub fn mean_waits_since(&self, earlier: &Self) -> [Duration; 2] {
+        [false, true].map(|is_descendant| {
+            let (mut wait, mut turns) = (Duration::ZERO, 0);
+            for (thread, now) in self.0.iter().filter(|(_, it)| it.is_descendant == is_descendant) {
+                let then = earlier.0.get(thread).copied().unwrap_or_default();
+                wait += now.wait.saturating_sub(then.wait);
+                turns += now.turns.saturating_sub(then.turns);
+            }
+            wait.div_f64(turns.max(1) as f64)
+        })
+    }
 }
 
 /// Clock ticks, summed over all cores.

@@ -1,6 +1,11 @@
 //! Reads process and machine statistics from Linux's `/proc`.
 
-use std::{collections::HashSet, io, path::PathBuf, time::Duration};
+use std::{
+    collections::{HashMap, HashSet},
+    io,
+    path::PathBuf,
+    time::Duration,
+};
 
 use nix::{libc, sys::signal::Signal, unistd::Pid};
 use procfs::{
@@ -11,7 +16,7 @@ use procfs::{
     ticks_per_second,
 };
 
-use crate::{CpuTicks, TcpSocket};
+use crate::{CpuTicks, RunQueue, RunQueues, TcpSocket};
 
 /// The processor time that a process and its child processes have used so far. Children that have
 /// ended count if the process has waited for them.
@@ -30,6 +35,24 @@ pub fn children(pid: Pid) -> Vec<Pid> {
     let main = Process::new(pid.as_raw()).and_then(|process| process.task_main_thread());
     let children = main.and_then(|main| main.children()).unwrap_or_default();
     children.into_iter().filter_map(|pid| i32::try_from(pid).ok()).map(Pid::from_raw).collect()
+}
+
+/// The scheduler's statistics of a process and of its descendants.
+#[must_use]
+pub fn run_queues(pid: Pid) -> RunQueues {
+    let mut all = HashMap::new();
+    let mut processes = vec![pid.as_raw()];
+    while let Some(process) = processes.pop() {
+        for task in Process::new(process).and_then(|it| it.tasks()).into_iter().flatten().flatten()
+        {
+            processes.extend(task.children().into_iter().flatten().flat_map(i32::try_from));
+            let Ok(stat) = task.schedstat() else { continue };
+            let wait = Duration::from_nanos(stat.run_delay);
+            let is_descendant = process != pid.as_raw();
+            all.insert(task.tid, RunQueue { wait, turns: stat.pcount, is_descendant });
+        }
+    }
+    RunQueues(all)
 }
 
 /// How much memory a process occupies (resident), in bytes.
@@ -196,6 +219,7 @@ mod tests {
     fn the_tables_of_this_kernel_are_read() {
         let CpuTicks { idle, total } = cpu_ticks().unwrap();
         assert!(idle < total);
+        assert!(run_queues(Pid::this()).0[&Pid::this().as_raw()].turns > 0);
         assert!(capabilities().is_some());
         // The standard library reports stack overflows from this signal.
         assert!(handles(Pid::this(), Signal::SIGSEGV) && !handles(Pid::this(), Signal::SIGKILL));

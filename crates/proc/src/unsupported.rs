@@ -4,7 +4,7 @@ use std::{collections::HashSet, time::Duration};
 
 use nix::{sys::signal::Signal, unistd::Pid};
 
-use crate::{CpuTicks, TcpSocket};
+use crate::{CpuTicks, RunQueues, TcpSocket};
 
 /// Makes functions with the names and types of those in `linux.rs`, which say that they know
 /// nothing.
@@ -23,6 +23,7 @@ macro_rules! unknown {
 unknown! {
     cpu(Pid) -> Option<Duration>;
     children(Pid) -> Vec<Pid>;
+    run_queues(Pid) -> RunQueues;
     memory(Pid) -> Option<u64>;
     files(Pid) -> Option<usize>;
     peers(Pid) -> Option<Vec<u16>>;
