@@ -9,6 +9,7 @@ mod overview;
 mod purchase_record;
 mod race_run;
 mod safety_result;
+mod sell_out;
 mod strategy_names;
 pub mod timeline;
 
@@ -16,6 +17,7 @@ pub use self::{
     purchase_record::RunEntry,
     race_run::Run,
     safety_result::{lock_outcome, numbers},
+    sell_out::SellOut,
     strategy_names::strategy_names,
 };
 use locklab_report::{Report, ServerVersion, text::Text};

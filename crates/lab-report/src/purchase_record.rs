@@ -29,6 +29,9 @@ pub struct RunEntry {
     pub error: Option<String>,
     /// The number of the buyer.
     pub buyer: u32,
+    /// The products that it wanted, numbered from 0. Absent if the race has only one.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub products: Vec<usize>,
     /// The operating system's process id.
     pub pid: u32,
     /// The strategy of the purchase.
@@ -80,6 +83,7 @@ impl RunEntry {
             success: receipt.outcome == Outcome::Sold,
             error: receipt.error(),
             buyer,
+            products: Vec::new(),
             pid: std::process::id(),
             lock: order.strategy,
             outcome: receipt.outcome,

@@ -11,6 +11,7 @@ use locklab_report::{
         PHONE_WIDTH, card, fold, fold_all, header, strategies,
         tables::{cell, render_table},
     },
+    picture::Curves,
     svg,
 };
 use locklab_shop::strategy::StrategyId;
@@ -54,10 +55,12 @@ fn sweep(part: &Part) -> Html {
     html! {
         section.part.panel.sweep {
             (header(part))
-            @for id in ["failures", "capacity"] { (table(part, id)) }
+            @for id in ["failures", "capacity", "sale"] { (table(part, id)) }
+            // The chart of a sale is over time, and has the whole width.
+            (cards(|it| matches!(it, Picture::Lines(lines) if !lines.in_ratios)))
             div.sweep-charts {
                 @for picture in &part.pictures {
-                    @if let Picture::Lines(lines) = picture {
+                    @if let Picture::Lines(lines @ Curves { in_ratios: true, .. }) = picture {
                         @let caption = html! {
                             (lines.title)
                             @if lines.lines.iter().any(|it| has_range(&it.points)) {
