@@ -1,15 +1,17 @@
 //! The flags of `locklab compare`.
 
-use std::{ffi::OsString, ops::RangeInclusive, path::PathBuf};
+use std::{ffi::OsString, path::PathBuf};
 
-use clap::{ArgAction, ArgMatches, Args, builder::ArgPredicate, parser::ValueSource};
+use clap::{Arg, ArgMatches, Args, parser::ValueSource};
 use tokio::time::Duration;
 
 use super::{
     holds_format::HoldsFormat,
     lock_flag::StrategyFilter,
     output::OutputArgs,
-    parsers::{each_once, policy, positive_duration, processes, random, seed, ttl, work},
+    parsers::{each_once, policy, random, seed, ttl, work},
+    typed::is_typed,
+    workload::{self, WorkloadArgs},
 };
 use locklab_locks::{duration::parse_with_unit, wait::RetryPolicy};
 use locklab_shop::{
@@ -25,41 +27,23 @@ const POLICIES: [RetryPolicy; 5] = [
     RetryPolicy::Notify,
     RetryPolicy::Fifo,
 ];
-/// The default of `--base`.
-const BASE: Duration = Duration::from_millis(5);
-/// The default of `--concurrency`.
-const CONCURRENCY: u32 = 8;
-/// The shortest and the longest time for which one combination is measured.
-const DURATION_RANGE: RangeInclusive<Duration> =
-    Duration::from_millis(50)..=Duration::from_secs(300);
-/// The lowest and the highest arrival rate, in purchases per second.
-const RATES: RangeInclusive<f64> = 0.1..=100_000.0;
 /// The longest `--wait`, which bounds how long a run outlasts its duration.
 const WAIT_MAX: Duration = Duration::from_secs(600);
-/// A store keeps the histories of this many products, and each audit needs one.
-const PRODUCTS_MAX: u32 = 100;
 /// The maximum number of clients. Each sends purchases in a loop.
 const BUYERS_MAX: u32 = 200;
 
 /// What `locklab compare` measures, and under which load.
 #[derive(Debug, Clone, Args)]
+#[command(mut_args = adapt)]
 pub struct CompareArgs {
     /// Locking strategies to measure, separated by commas [default: all from none to mysql-atomic]
     #[arg(long, value_delimiter = ',', value_parser = StrategyFilter::Any.parser(),
           default_values = StrategyId::built_in().map(StrategyId::name), hide_default_value = true)]
     pub lock: Vec<StrategyId>,
 
-    /// Number of products. Each purchase picks one at random
-    #[arg(long, default_value_t = 1, allow_negative_numbers = true,
-          value_parser = number::between::<u32>(1, PRODUCTS_MAX))]
-    pub products: u32,
-
-    /// Purchases per second, instead of --concurrency. Clients arrive at random times (a Poisson
-    /// process), however slow the responses are. The report says which strategies cope, and at what
-    /// p99. To sweep several values, separate them with commas
-    #[arg(long, value_name = "PER_SECOND", value_delimiter = ',', action = ArgAction::Set,
-          allow_negative_numbers = true, value_parser = rate)]
-    pub rate: Vec<f64>,
+    /// The flags of the workload.
+    #[command(flatten)]
+    pub workload: WorkloadArgs,
 
     /// Highest p99 latency with which a strategy copes, such as 300ms. This flag needs --rate, and
     /// makes the run a test: the exit code is 1 unless every strategy copes with every rate, and 2
@@ -68,57 +52,11 @@ pub struct CompareArgs {
     pub p99: Option<Duration>,
 
     /// Retry policies to measure with each strategy that retries, separated by commas [default:
-    /// none,fixed,jitter,notify,fifo, but without none after --wait. With --rate or a list: notify,
-    /// or jitter if the strategy has no notifications, but fixed after --base, and for a Redis lock
-    /// with --rate]
+    /// none,fixed,jitter,notify,fifo, but without none after --wait. With --rate, --stock or a
+    /// list: notify, or jitter if the strategy has no notifications, but fixed after --base, and
+    /// for a Redis lock with --rate]
     #[arg(long, value_delimiter = ',', value_parser = policy())]
     pub retry: Option<Vec<RetryPolicy>>,
-
-    /// Number of concurrent clients. Each client sends its next request as soon as it has a
-    /// response. To sweep several values, separate them with commas
-    #[arg(long, default_values_t = [CONCURRENCY], value_delimiter = ',', action = ArgAction::Set,
-          default_value_if("rate", ArgPredicate::IsPresent, None),
-          value_parser = number::between::<u32>(1, BUYERS_MAX))]
-    pub concurrency: Vec<u32>,
-
-    /// Duration of each run. A run measures one strategy with one retry policy.
-    /// With --rate or a list, the default is long enough for a p99
-    #[arg(long, default_value = "500ms", value_parser = measured)]
-    pub duration: Option<Duration>,
-
-    /// How long each purchase works between reading and writing the stock. This is `delay` in the
-    /// HTTP API. To sweep several values, separate them with commas
-    #[arg(long, default_value = "1ms", value_delimiter = ',', action = ArgAction::Set,
-          conflicts_with_all = HoldsFormat::FLAGS, value_parser = work)]
-    pub work: Vec<Duration>,
-
-    /// Lock TTL. To compare several values at one --rate, separate them with commas
-    #[arg(long, default_value = "2s", value_delimiter = ',', action = ArgAction::Set,
-          value_parser = ttl)]
-    pub ttl: Vec<Duration>,
-
-    /// Initial backoff between attempts to acquire the lock. To compare several values at one
-    /// --rate, separate them with commas [default: 5ms, but with --rate, fixed polls every 100ms]
-    #[arg(long, value_delimiter = ',', action = ArgAction::Set, value_parser = positive_duration)]
-    pub base: Vec<Duration>,
-
-    /// Maximum backoff between retries. The default is at least --base
-    #[arg(long, default_value = "100ms", value_parser = positive_duration)]
-    pub cap: Duration,
-
-    /// Maximum number of retries per purchase. The first attempt does not count as a retry. By
-    /// default, only --wait limits the retries
-    #[arg(long, allow_negative_numbers = true, value_parser = number::between::<u32>(0, 100_000))]
-    pub max_retries: Option<u32>,
-
-    /// How long a client may wait for the lock in total. By default, this is --duration plus --ttl.
-    /// With --rate, it is --duration, but from 2s to 10s
-    #[arg(long, allow_negative_numbers = true, value_parser = wait)]
-    pub wait: Option<Duration>,
-
-    /// Number of OS processes that run the clients
-    #[arg(long, default_value_t = 1, value_parser = processes())]
-    pub processes: u32,
 
     /// Number of times to measure each combination of strategy and retry policy
     #[arg(long, default_value_t = 3, value_parser = number::between::<u32>(1, 100))]
@@ -144,6 +82,10 @@ pub struct CompareArgs {
     #[command(flatten)]
     pub report: OutputArgs,
 
+    /// Whether the user chose the strategies.
+    #[arg(skip)]
+    pub is_lock_typed: bool,
+
     /// The backends whose pool size the user has set, also by a variable.
     #[arg(skip)]
     pub sized_pools: Vec<Backend>,
@@ -154,35 +96,93 @@ pub struct CompareArgs {
 }
 
 impl CompareArgs {
-    /// The longest run without `--rate`. Nothing else limits how many purchases it records.
-    pub const CLOSED_DURATION_MAX: Duration = Duration::from_secs(20);
-
-    /// Whether there is a rate or a list. Its loads then have no common default `duration`.
+    /// Whether there is a rate, a stock or a list. Its loads then have no common default `duration`.
     #[must_use]
     pub fn is_sweep(&self) -> bool {
-        !self.rate.is_empty() || self.concurrency.len() > 1 || self.work.len() > 1
+        let WorkloadArgs { rate, stock, concurrency, work, .. } = &self.workload;
+        !rate.is_empty() || stock.is_some() || concurrency.len() > 1 || work.len() > 1
     }
 
-    /// The first number of clients. With a rate, they only run the warm-up.
-    #[must_use]
-    pub fn clients(&self) -> u32 {
-        self.concurrency.first().copied().unwrap_or(CONCURRENCY)
+    /// Makes sure that the lists, and the flags that need `--rate`, fit together.
+    ///
+    /// # Errors
+    /// They do not. The error names the fix.
+    pub fn check_lists(&self) -> Result<(), String> {
+        let WorkloadArgs { rate, concurrency, work, ttl, base, .. } = &self.workload;
+        let is_open = !rate.is_empty();
+        let lengths = [rate.len(), concurrency.len(), work.len(), ttl.len(), base.len()];
+        let problem = if !is_open && self.holds.is_some() {
+            "--holds needs --rate. Add the purchases per second, such as --rate=100, or use \
+             --work for clients that purchase in a loop"
+        } else if !is_open && self.p99.is_some() {
+            "--p99 needs --rate, because clients in a loop slow down with the strategy. Add the \
+             purchases per second, such as --rate=100"
+        } else if !is_open && (ttl.len() > 1 || base.len() > 1) {
+            "a list in --ttl or --base needs --rate, which gives each value the same arrivals. \
+             Add the purchases per second, such as --rate=100"
+        } else if lengths.into_iter().filter(|it| *it > 1).count() > 1 {
+            "only one of --rate, --concurrency, --work, --ttl and --base can be a list. Give the \
+             others one value"
+        } else {
+            return Ok(());
+        };
+        Err(problem.to_owned())
     }
 
-    /// The first delay before a retry. Of a list, the longest.
-    #[must_use]
-    pub fn base(&self) -> Duration {
-        self.base.iter().copied().max().unwrap_or(BASE.min(self.cap))
+    /// Moves defaults out of the way of typed flags, which they would cut or contradict.
+    pub(super) fn fit_defaults(&mut self, matches: &ArgMatches) {
+        self.workload.fit_defaults(matches);
+        // Otherwise, this is the default of the server's flag of the same name.
+        self.workload.stock.take_if(|_| !is_typed(matches, "stock"));
+        if self.is_sweep() && !is_typed(matches, "duration") {
+            self.workload.duration = None;
+        }
+        self.is_lock_typed = is_typed(matches, "lock");
+        if !self.is_lock_typed && self.workload.cart > 1 {
+            self.lock.retain(|it| it.definition().sells_carts());
+        }
     }
 
     /// The policies of `--retry`, each once. The default has only those that heed a `--wait`.
     #[must_use]
     pub fn policies(&self) -> Vec<RetryPolicy> {
-        let is_default = |it: &RetryPolicy| self.wait.is_none() || *it != RetryPolicy::None;
+        let is_default =
+            |it: &RetryPolicy| self.workload.wait.is_none() || *it != RetryPolicy::None;
         match &self.retry {
             Some(policies) => each_once(policies),
             None => POLICIES.into_iter().filter(is_default).collect(),
         }
+    }
+}
+
+/// Gives the flags of the workload their defaults, and lets some of them take a list.
+fn adapt(flag: Arg) -> Arg {
+    const SWEEP: &str = "To sweep several values, separate them with commas";
+    const COMPARE: &str = "To compare several values at one --rate, separate them with commas";
+    let defaults = [("concurrency", "8"), ("duration", "500ms"), ("work", "1ms"), ("cap", "100ms")];
+    let notes = [
+        ("stock", "The report then says when each strategy sold out. By default, it is endless"),
+        ("rate", "The report says which strategies cope, and at what p99"),
+        ("duration", "With --rate, --stock or a list, the default is long enough for a result"),
+        ("ttl", "By default, this is twice the longest work, and at least 2s"),
+        ("base", "By default, this is 5ms, but with --rate, fixed polls every 100ms"),
+        ("max_retries", "By default, only --wait limits the retries"),
+        (
+            "wait",
+            "By default, this is --duration plus --ttl. With --rate, it is --duration, but \
+                  from 2s to 10s",
+        ),
+    ];
+    let flag = workload::adapt(flag, &defaults, &notes);
+    let list = |flag, note| workload::with_note(flag, note).value_delimiter(',');
+    match flag.get_id().as_str() {
+        "rate" => list(flag, SWEEP),
+        "concurrency" => list(flag, SWEEP).value_parser(number::between::<u32>(1, BUYERS_MAX)),
+        "work" => list(flag, SWEEP).value_parser(work).conflicts_with_all(HoldsFormat::FLAGS),
+        "ttl" => list(flag, COMPARE).value_parser(ttl),
+        "base" => list(flag, COMPARE),
+        "wait" => flag.value_parser(wait),
+        _ => flag,
     }
 }
 
@@ -197,25 +197,6 @@ pub(super) fn sized_pools(matches: &ArgMatches) -> Vec<Backend> {
     pools.into_iter().filter(|(id, _)| is_set(id)).map(|(_, backend)| backend).collect()
 }
 
-/// Parses a rate, also as reports print it: `400/s`.
-fn rate(text: &str) -> Result<f64, String> {
-    let text = text.trim_suffix("/s");
-    // A decimal rate is rarely padded to three digits, but many locales write 1500 as 1.500.
-    if let Some((whole, fraction)) = text.split_once('.')
-        && !whole.is_empty()
-        && !whole.starts_with('0')
-        && matches!(fraction.as_bytes(), [b'0'..=b'9', b'0'..=b'9', b'0'])
-    {
-        let decimal = text.trim_end_matches('0').trim_end_matches('.');
-        return Err(format!("the point is ambiguous. Write {whole}{fraction}, or {decimal}"));
-    }
-    let rate = text.parse().ok();
-    rate.filter(|rate| RATES.contains(rate)).ok_or_else(|| {
-        let (min, max) = RATES.into_inner();
-        format!("expected purchases per second, from {min} to {max}, such as 400 or 100,200,400")
-    })
-}
-
 fn wait(text: &str) -> Result<Duration, String> {
     let valid = format!("above 0 and of at most {WAIT_MAX:?}, such as 10s");
     parse_with_unit(text, &valid, |wait| !wait.is_zero() && wait <= WAIT_MAX)
@@ -223,11 +204,4 @@ fn wait(text: &str) -> Result<Duration, String> {
 
 fn p99(text: &str) -> Result<Duration, String> {
     parse_with_unit(text, "above 0, such as 300ms", |it| !it.is_zero())
-}
-
-fn measured(text: &str) -> Result<Duration, String> {
-    let (min, max) = DURATION_RANGE.into_inner();
-    let closed = CompareArgs::CLOSED_DURATION_MAX;
-    let valid = format!("from {min:?} to {closed:?}, or to {max:?} with --rate");
-    parse_with_unit(text, &valid, |it| DURATION_RANGE.contains(&it))
 }

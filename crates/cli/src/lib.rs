@@ -37,6 +37,7 @@ mod suggestion;
 mod system_cas;
 mod tls;
 mod typed;
+mod workload;
 
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 
@@ -74,6 +75,7 @@ pub use self::sql_connection::DatabaseArgs;
 pub use self::sql_connection::waits_on_connection;
 pub use self::system_cas::reexec_without_system_cas;
 pub use self::tls::TlsArgs;
+pub use self::workload::{LockOrder, WorkloadArgs};
 
 /// The exit code for invalid usage or configuration: `EX_USAGE` of sysexits.h.
 pub const EXIT_USAGE: u8 = 64;

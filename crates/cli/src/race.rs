@@ -2,23 +2,26 @@
 
 use std::path::PathBuf;
 
-use clap::{Args, ValueEnum};
+use clap::{Arg, ArgMatches, Args, ValueEnum, builder::ArgPredicate};
 use strum::VariantArray;
 use tokio::time::Duration;
 
 use super::{
     lock_flag::StrategyFilter,
     output::OutputArgs,
-    parsers::{
-        each_once, mistake, policy, positive_duration, predecessor, processes, random, seed, ttl,
-        units,
-    },
+    parsers::{each_once, mistake, policy, predecessor, random, seed, ttl},
+    workload::{self, WorkloadArgs},
 };
 use locklab_locks::wait::RetryPolicy;
 use locklab_shop::{mistake::Mistake, number, strategy::StrategyId};
 
-/// The largest number of buyers in a race.
-const BUYERS_MAX: u32 = 2_000;
+/// The help of flags whose default `oversell` and `retry` share.
+const DURATION_NOTE: (&str, &str) = (
+    "duration",
+    "By default, each client buys once, and with --rate, two clients arrive for each unit",
+);
+const MAX_RETRIES_NOTE: (&str, &str) = ("max_retries", "With --wait, the default is no limit");
+
 /// How often a scenario runs, with which random seed, and how its report is shown.
 #[derive(Debug, Clone, Args)]
 pub struct RunArgs {
@@ -51,6 +54,7 @@ pub enum Expect {
 
 /// Which strategies and buyers take part in `locklab oversell`.
 #[derive(Debug, Clone, Args)]
+#[command(mut_args = adapt_to_oversell)]
 pub struct OversellArgs {
     /// Locking strategies to test, one at a time, separated by commas. The default uses no lock, so
     /// it oversells and exits with 1
@@ -63,34 +67,21 @@ pub struct OversellArgs {
     #[arg(long)]
     pub all: bool,
 
-    /// Initial stock
-    #[arg(long, default_value_t = 1, value_parser = units)]
-    pub stock: u64,
-
-    /// Number of concurrent clients. All clients start at the same instant
-    #[arg(long, default_value_t = 50,
-          value_parser = number::between::<u32>(1, BUYERS_MAX))]
-    pub concurrency: u32,
-
-    /// How long each purchase works between reading and writing the stock. This is `delay` in the
-    /// HTTP API
-    #[arg(long, default_value = "5ms", value_parser = predecessor::work, conflicts_with = "delay")]
-    work: Duration,
+    /// The flags of the workload.
+    #[command(flatten)]
+    pub workload: WorkloadArgs,
 
     /// How long each purchase waits between reading and writing the stock
     // No alias of `--work`, because a number without a unit counts microseconds here.
-    #[arg(long, hide = true, value_parser = predecessor::delay)]
+    #[arg(long, hide = true, value_parser = predecessor::delay, conflicts_with = "work")]
     delay: Option<Duration>,
 
-    /// Lock TTL
-    #[arg(long, default_value = "5s", value_parser = predecessor::ttl)]
-    pub ttl: Duration,
-
-    /// Retry policy for a client that finds the lock already held. With `fifo`, up to 17 clients in
-    /// a row share one lease
+    /// Retry policy for a client that finds the lock already held. With --wait, the default is
+    /// jitter. With `fifo`, up to 17 clients in a row share one lease
     #[arg(long, default_value = "none", value_parser = policy(),
           default_value_if("mistake", "read-before-lock", "notify"),
-          default_value_if("mistake", "early-release", "notify"))]
+          default_value_if("mistake", "early-release", "notify"),
+          default_value_if("wait", ArgPredicate::IsPresent, "jitter"))]
     pub retry: RetryPolicy,
 
     /// Misuse the lock in this way. Needs a lock, such as --lock safe. With read-before-lock and
@@ -115,20 +106,18 @@ pub struct OversellArgs {
     #[arg(long, value_name = "FILE")]
     pub output: Option<PathBuf>,
 
-    /// Number of OS processes that run the clients
-    #[arg(long, default_value_t = 1, value_parser = processes())]
-    pub processes: u32,
-
     /// The flags for runs, seed and report.
     #[command(flatten)]
     pub run: RunArgs,
 }
 
 impl OversellArgs {
-    /// How long each purchase works.
-    #[must_use]
-    pub fn work(&self) -> Duration {
-        self.delay.unwrap_or(self.work)
+    /// Moves defaults out of the way of typed flags, which they would cut or contradict.
+    pub(super) fn fit_defaults(&mut self, matches: &ArgMatches) {
+        self.workload.fit_defaults(matches);
+        if let Some(delay) = self.delay {
+            self.workload.work = vec![delay];
+        }
     }
 
     /// The strategies to sell under, each once and in display order.
@@ -136,9 +125,25 @@ impl OversellArgs {
     pub fn strategies(&self) -> Vec<StrategyId> {
         let mut strategies =
             if self.all { StrategyId::built_in().collect() } else { each_once(&self.lock) };
+        strategies
+            .retain(|it| !self.all || self.workload.cart == 1 || it.definition().sells_carts());
         strategies.sort_by_key(|strategy| strategy.index());
         strategies
     }
+}
+
+fn adapt_to_oversell(flag: Arg) -> Arg {
+    let defaults = [
+        ("stock", "1"),
+        ("concurrency", "50"),
+        ("work", "5ms"),
+        ("ttl", "5s"),
+        ("base", "100ms"),
+        ("cap", "2s"),
+        ("max_retries", "15"),
+    ];
+    let wait = ("wait", "By default, this is 10s");
+    workload::adapt(flag, &defaults, &[DURATION_NOTE, MAX_RETRIES_NOTE, wait])
 }
 
 /// Which processes and locks take part in `locklab deadlock`.
@@ -194,42 +199,11 @@ pub struct CrashArgs {
 
 /// Which buyers and retry policies take part in `locklab retry`.
 #[derive(Debug, Clone, Args)]
+#[command(mut_args = adapt_to_retry)]
 pub struct RetryArgs {
-    /// Number of concurrent clients. All clients start at the same instant
-    #[arg(long, default_value_t = 20,
-          value_parser = number::between::<u32>(1, BUYERS_MAX))]
-    pub concurrency: u32,
-
-    /// Initial stock
-    #[arg(long, default_value_t = 10, value_parser = units)]
-    pub stock: u64,
-
-    /// Maximum number of retries per client. The first attempt does not count as a retry. With
-    /// --wait, the default is no limit
-    #[arg(long, default_value_t = 15, value_parser = number::between::<u32>(0, 100_000))]
-    pub max_retries: u32,
-
-    /// Initial backoff between attempts to acquire the lock
-    #[arg(long, default_value = "100ms", value_parser = positive_duration)]
-    pub base: Duration,
-
-    /// Maximum backoff between retries. The default is at least --base
-    #[arg(long, default_value = "5s", value_parser = positive_duration)]
-    pub cap: Duration,
-
-    /// How long a client may wait for the lock in total. By default, this is
-    /// --cap times --max-retries, plus 45s
-    #[arg(long, value_parser = positive_duration)]
-    pub wait: Option<Duration>,
-
-    /// Lock TTL
-    #[arg(long, default_value = "2s", value_parser = predecessor::ttl)]
-    pub ttl: Duration,
-
-    /// How long each purchase works between reading and writing the stock. This is `delay` in the
-    /// HTTP API
-    #[arg(long, default_value = "1ms", value_parser = predecessor::work)]
-    pub work: Duration,
+    /// The flags of the workload.
+    #[command(flatten)]
+    pub workload: WorkloadArgs,
 
     /// Locking strategy to test
     #[arg(long, default_value = "safe", value_parser = StrategyFilter::Any.parser())]
@@ -239,10 +213,6 @@ pub struct RetryArgs {
     /// except `none`. With `fifo`, up to 17 clients in a row share one lease
     #[arg(long, value_delimiter = ',', value_parser = policy())]
     retry: Vec<RetryPolicy>,
-
-    /// Number of OS processes that run the clients
-    #[arg(long, default_value_t = 1, value_parser = processes())]
-    pub processes: u32,
 
     /// The flags for runs, seed and report.
     #[command(flatten)]
@@ -258,6 +228,20 @@ impl RetryArgs {
             .filter(|it| self.retry.is_empty() && **it != RetryPolicy::None);
         all.copied().chain(each_once(&self.retry))
     }
+}
+
+fn adapt_to_retry(flag: Arg) -> Arg {
+    let defaults = [
+        ("stock", "10"),
+        ("concurrency", "20"),
+        ("work", "1ms"),
+        ("ttl", "2s"),
+        ("base", "100ms"),
+        ("cap", "5s"),
+        ("max_retries", "15"),
+    ];
+    let wait = ("wait", "By default, this is --cap times --max-retries, plus 45s");
+    workload::adapt(flag, &defaults, &[DURATION_NOTE, MAX_RETRIES_NOTE, wait])
 }
 
 /// Under which locks a holder is stopped in `locklab pause`.

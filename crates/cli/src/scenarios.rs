@@ -16,6 +16,7 @@ use super::{
     race::{CrashArgs, DeadlockArgs, OversellArgs, PauseArgs, RetryArgs},
     run_all::RunAllArgs,
     typed::is_typed,
+    workload::WorkloadArgs,
 };
 
 /// The scenarios that inject faults, and so never use the user's servers.
@@ -69,7 +70,8 @@ pub enum Scenario {
     /// Measure the throughput and latency of every locking strategy
     ///
     /// To find out which strategy copes with your traffic, pass --rate and --products. To
-    /// fail a build if one does not, add --p99. See docs/capacity.md.
+    /// fail a build if one does not, add --p99. For a flash sale, add --stock. See
+    /// docs/capacity.md.
     Compare(CompareArgs),
     /// Recommend a TTL from measured lock hold times
     ///
@@ -113,23 +115,23 @@ impl Scenario {
         Ok(scenario)
     }
 
+    /// The flags of its workload, if it has them.
+    pub(super) fn workload(&self) -> Option<&WorkloadArgs> {
+        match self {
+            Self::Oversell(args) => Some(&args.workload),
+            Self::Retry(args) => Some(&args.workload),
+            Self::Compare(args) => Some(&args.workload),
+            _ => None,
+        }
+    }
+
     /// Moves defaults out of the way of typed flags, which they would cut or contradict.
     pub(super) fn fit_defaults(&mut self, matches: &ArgMatches) {
         let Some((_, own)) = matches.subcommand() else { return };
         match self {
-            Self::Retry(args) => {
-                if !is_typed(own, "cap") {
-                    args.cap = args.cap.max(args.base);
-                } else if !is_typed(own, "base") {
-                    args.base = args.base.min(args.cap);
-                }
-                if args.wait.is_some() && !is_typed(own, "max_retries") {
-                    args.max_retries = u32::MAX;
-                }
-            }
-            Self::Compare(args) if args.is_sweep() && !is_typed(own, "duration") => {
-                args.duration = None;
-            }
+            Self::Oversell(args) => args.fit_defaults(own),
+            Self::Retry(args) => args.workload.fit_defaults(own),
+            Self::Compare(args) => args.fit_defaults(own),
             Self::Partition(args) if !is_typed(own, "restart_delay") => {
                 args.restart_delay = args.restart_delay.max(args.ttl);
             }

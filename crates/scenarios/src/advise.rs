@@ -26,7 +26,7 @@ use self::{
 };
 use super::{
     Harness, Progress, ScenarioError,
-    compare::{self, benchmark_run::Sample},
+    compare::benchmark_run::Sample,
     harness::{
         output::{Document, print_report_with, stopped_early},
         settings::Settings,
@@ -170,7 +170,7 @@ async fn report(
         return Ok((Report { answer, parts, ..Report::new("advise") }, None));
     }
 
-    let harness = match Harness::open(config, &needed, compare::records(measurements::RACE)).await {
+    let harness = match Harness::open(config, &needed, measurements::load(case).records()).await {
         Ok(harness) => harness,
         Err(error) if error.exit() == EXIT_USAGE => return Err(error),
         // The advice does not depend on the tests.

@@ -1,22 +1,24 @@
 //! `locklab compare`: benchmarks every strategy with every retry policy under the same load. It
 //! checks each strategy's guarantee, and its speed only with `--p99`.
 
-mod arrivals;
 mod axis;
 pub mod benchmark_run;
 mod capacity;
+pub mod cell;
 pub mod checks;
+mod figures;
 mod gate;
 mod handoff_latency;
 mod holds;
 mod holds_report;
+mod ideal_queue;
 mod lag;
-pub mod load;
 mod measurements;
 mod policies;
 mod ranking;
 mod report;
 mod review;
+mod sale_report;
 mod settings;
 mod sweep;
 mod sweep_point;
@@ -27,18 +29,21 @@ mod traffic;
 mod wording;
 
 use serde_json::{Value, json};
-use tokio::time::Duration;
 
 use self::{
     benchmark_run::Sample,
-    load::{Cell, Load},
+    cell::Cell,
     measurements::Measurements,
     ranking::{Ranking, Series},
     sweep::Sweep,
 };
 use super::{
     Harness, ScenarioError,
-    harness::{progress, race, settings::unrecorded},
+    harness::{
+        load::{Load, RECORDS_MAX},
+        progress, race,
+        settings::unrecorded,
+    },
 };
 use locklab_cli::{CompareArgs, Config, each_once};
 use locklab_lab_report::LabReport;
@@ -48,34 +53,38 @@ use locklab_shop::strategy::StrategyId;
 
 pub async fn run(config: &Config, args: &CompareArgs) -> Result<LabReport, ScenarioError> {
     // A run with a rate predicts an application, whose pool has no waiter limit.
-    let config = &match args.rate.is_empty() {
+    let config = &match args.workload.rate.is_empty() {
         true => config.clone(),
         false => config.clone().without_default_waiter_limit(),
     };
     let locks = each_once(&args.lock);
-    let sweep = &sweep::read(args, config).await?;
-    if args.is_sweep() {
+    let mut sweep = sweep::read(args, config).await?;
+    // Clients in a loop stop when the stock is gone.
+    if args.is_sweep() && !(sweep.loads[0].loops() && sweep.loads[0].stock.is_some()) {
         let count =
             |lock| if has_own_policy(args) { 1 } else { policies::listed(args, lock).len() };
         let loads = locks.iter().flat_map(|&lock| sweep.loads_of(lock).repeat(count(lock)));
         progress::announce(&sweep::estimate(&Vec::from_iter(loads), args.runs));
     }
-    let longest = sweep.loads.iter().map(|it| it.duration).max().unwrap_or_default();
-    let harness = Harness::open(config, &locks, records(longest)).await?;
+    // `--p99` may lengthen the runs.
+    let records = sweep.loads.iter().map(Load::records).max().filter(|_| args.p99.is_none());
+    let harness = Harness::open(config, &locks, records.unwrap_or(RECORDS_MAX)).await?;
     let mut report = harness.report("compare", Some(args.seed)).await;
     report.command.clone_from(&args.invocation);
     let mut plan = Vec::new();
     for &lock in &locks {
-        let mut part = Part::of_strategy(lock.name(), Load::describe(sweep.loads_of(lock)));
-        plan.extend(prepare(&harness, args, sweep, lock, &mut part).await);
+        let mut part = Part::of_strategy(lock.name(), "");
+        plan.extend(prepare(&harness, args, &sweep, lock, &mut part).await);
         report.parts.push(Part { is_detail: true, ..part });
     }
     let cells = each_once(&Vec::from_iter(plan.iter().map(|(cell, _)| *cell)));
     let Measurements { samples, failures, recorded } =
-        measurements::run(&harness, args, sweep, plan).await;
+        measurements::run(&harness, args, &mut sweep, plan).await;
+    let sweep = &sweep;
     harness.close().await;
     let all = Series::all(&cells, sweep, &samples, args);
     for (&lock, part) in locks.iter().zip(&mut report.parts) {
+        part.title = Load::describe(sweep.loads_of(lock));
         let own: Vec<&Sample> = samples.iter().filter(|it| it.cell.lock == lock).collect();
         let failed = failures.iter().filter(|(of, _)| *of == lock);
         if let Some((_, first)) = failed.clone().next() {
@@ -88,9 +97,7 @@ pub async fn run(config: &Config, args: &CompareArgs) -> Result<LabReport, Scena
                 .filter(|it| it.lock == lock)
                 .for_each(|it| gate::judge(part, sweep, it, p99));
         }
-        if !args.is_sweep() {
-            report::figures(part, &policies::listed(args, lock), &own);
-        }
+        figures::add(part, sweep, args.is_sweep(), &own);
         part.evidence.extend(own.iter().map(|it| evidence(it, args.is_sweep().then_some(sweep))));
     }
     if !samples.is_empty() {
@@ -158,13 +165,6 @@ fn evidence(sample: &Sample, sweep: Option<&Sweep>) -> Value {
         evidence["traffic"] = json!(sample.traffic);
     }
     evidence
-}
-
-/// How many records of a product to keep for a race of this length: 10,000 for each second, within
-/// bounds. Some strategies sell more when there is no work; the report then says how many records
-/// were dropped.
-pub fn records(duration: Duration) -> u32 {
-    (duration.as_secs_f64() * 10_000.0).clamp(1_000.0, 50_000.0) as u32
 }
 
 /// Runs one purchase per client, to open connections before measuring.

@@ -6,6 +6,7 @@ pub(crate) mod faults;
 pub(crate) mod final_state;
 pub(crate) mod holder_process;
 pub(crate) mod http_order;
+pub(crate) mod load;
 pub(crate) mod output;
 pub(crate) mod part_runner;
 pub(crate) mod progress;

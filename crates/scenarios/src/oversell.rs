@@ -15,8 +15,9 @@ use super::{
     Harness, Progress, RunContext, ScenarioError,
     harness::{
         expected_result::{Guarantee, judge, require_test, run_until_conclusive},
+        load::Load,
         output,
-        race::{self, Race},
+        race::Race,
     },
 };
 use locklab_cli::{Expect, OversellArgs};
@@ -27,7 +28,7 @@ use locklab_locks::{
     step::Step,
     wait::RetryOptions,
 };
-use locklab_report::{Part, Picture, counted, picture::Group};
+use locklab_report::{Part, Picture, picture::Group};
 use locklab_shop::{
     mistake::Mistake,
     outcome::Outcome,
@@ -58,10 +59,13 @@ pub async fn run(context: &RunContext, args: &OversellArgs) -> Result<LabReport,
     if let Some(path) = &args.output {
         output::check_output(path)?;
     }
-    let settings = ("oversell", args.concurrency, Some(args.run.seed));
+    let mut load = Load::of(&args.workload, &locks)?;
+    load.wait.get_or_insert(RetryOptions::default().wait);
+    load.check_arrivals()?;
+    let settings = ("oversell", load.records(), Some(args.run.seed));
     let contention = Contention::default();
     let show = async |harness: &Harness, lock, progress: &Progress| {
-        sell(harness, args, lock, progress, &contention).await
+        sell(harness, args, &load, lock, progress, &contention).await
     };
     let mut results = context.run_per_strategy(settings, &locks, show).await?;
     if let Some(path) = &args.output {
@@ -100,28 +104,17 @@ fn require_mistake(locks: &[StrategyId], mistake: Mistake) -> Result<(), Scenari
 async fn sell(
     harness: &Harness,
     args: &OversellArgs,
+    load: &Load,
     lock: StrategyId,
     progress: &Progress,
     contention: &Contention,
 ) -> (Part, Vec<Run>) {
-    let OversellArgs { stock: units, concurrency: buyers, processes, ttl, .. } = *args;
-    let work = args.work();
-    let retry = RetryOptions { policy: args.retry, ..RetryOptions::default() };
-    let race = Race {
-        scenario: "oversell",
-        lock,
-        units,
-        buyers,
-        processes,
-        work,
-        ttl,
-        retry,
-        mistake: args.mistake,
-    };
+    let Load { processes, work, ttl, .. } = *load;
+    let race = Race { mistake: args.mistake, ..Race::new("oversell", lock, args.retry, load) };
     let name = lock.name();
-    let clients = race::describe_clients(buyers, processes, ["buyer", "buyers"]);
-    let stock = counted(units, "unit", "units");
-    let compete = if buyers == 1 { "competes" } else { "compete" };
+    let clients = load.describe_clients(["buyer", "buyers"]);
+    let stock = load.describe_stock();
+    let compete = if load.clients() == 1 { "competes" } else { "compete" };
     let misuse = args.mistake.map(|it| format!("with mistake={}, ", it.name())).unwrap_or_default();
     let work = duration::format(work);
     let load = format!("{misuse}{clients} {compete} for {stock}. The work takes {work}");
@@ -177,7 +170,7 @@ async fn sell(
             timeline = drawn;
         }
         let has_waiters = lock.definition().has_waiters() && !args.skip_row_lock;
-        contention.borrow_mut().push(has_waiters.then(|| contended as f64 / f64::from(buyers)));
+        contention.borrow_mut().push(has_waiters.then(|| contended as f64 / entries.len() as f64));
         is_tested |= is_contended;
         let run = final_state.run(entries);
         runs.push(Run { run: number, races, processes, retry: args.retry.name(), ..run });

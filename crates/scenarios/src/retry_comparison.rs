@@ -9,7 +9,8 @@ use super::{
         expected_result::{
             Guarantee, judge, most_demanding_policy, require_test, run_until_conclusive,
         },
-        race::{self, Race},
+        load::Load,
+        race::Race,
         settings::Settings,
     },
 };
@@ -24,7 +25,7 @@ use locklab_report::{
     picture::{Curve, Curves},
     summary::Summary,
 };
-use locklab_shop::{measure::sample, strategy::StrategyId};
+use locklab_shop::measure::sample;
 
 /// The time allowed for all attempts of a buyer, excluding the delays between them.
 const ATTEMPTS_ALLOWANCE: Duration = Duration::from_secs(45);
@@ -34,23 +35,25 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<LabReport, Scenari
         return Ok(Report::new("retry").into());
     }
     let lock = args.lock;
-    let harness = Harness::open(config, &[lock], args.concurrency).await?;
+    let load = load(args)?;
+    let harness = Harness::open(config, &[lock], load.records()).await?;
     let seed = args.run.seed;
     let mut report = harness.report("retry", Some(seed)).await;
-    let RetryArgs { concurrency, stock, ttl, .. } = *args;
-    let limit = match args.wait {
-        Some(wait) if args.max_retries == u32::MAX => format!("{wait:?} of waiting"),
-        _ => counted(args.max_retries.into(), "retry", "retries"),
+    let ttl = load.ttl;
+    let limit = match load.max_retries {
+        Some(retries) => counted(retries.into(), "retry", "retries"),
+        None => format!("{:?} of waiting", load.wait.unwrap_or_default()),
     };
     let mut part = Part::of_strategy(
         lock.name(),
         format!(
             "{}, {} in stock, up to {limit} each (TTL {ttl:?})",
-            race::describe_clients(concurrency, args.processes, ["client", "clients"]),
-            counted(stock, "unit", "units"),
+            load.describe_clients(["client", "clients"]),
+            load.describe_stock(),
         ),
     );
-    let raced = race(args, lock, most_demanding_policy(args.policies(), args.processes));
+    let race = |policy| Race::new("retry", lock, policy, &load);
+    let raced = race(most_demanding_policy(args.policies(), load.processes));
     let guarantee = Guarantee::listed(&raced).in_benchmark(lock.definition());
     // A strategy that ignores the retry policy would only rank the noise.
     let uses_retry_policy = lock.definition().uses_retry_policy();
@@ -67,7 +70,7 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<LabReport, Scenari
             for &policy in &policies {
                 bar.set_message(format!("Measuring retry={}, run {number}", policy.name()));
                 let seed = seed.wrapping_add(u64::from(number) - 1);
-                let race = race(args, lock, policy);
+                let race = race(policy);
                 let result = run_until_conclusive(&harness, &race, Guarantee::Exact, async |_| {
                     let (purchases, final_state) = race.run(&harness, seed, &[]).await?;
                     let is_contended = race.is_contended(&purchases);
@@ -82,7 +85,7 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<LabReport, Scenari
                 is_tested |= is_contended && race.no_contention_reason().is_none();
                 final_state.show(&mut part, json!({ "retry": policy.name() }));
                 let retry = policy.name();
-                let processes = args.processes;
+                let processes = load.processes;
                 let run = Run { run: number, races, retry, processes, ..final_state.run(entries) };
                 runs.push(run);
             }
@@ -104,26 +107,13 @@ pub async fn run(config: &Config, args: &RetryArgs) -> Result<LabReport, Scenari
     Ok(LabReport { runs, ..report.into() })
 }
 
-/// The race in which buyers follow this policy.
-fn race(args: &RetryArgs, lock: StrategyId, policy: RetryPolicy) -> Race {
-    let RetryArgs {
-        stock, concurrency, processes, work, ttl, max_retries, base, cap, wait, ..
-    } = *args;
+fn load(args: &RetryArgs) -> Result<Load, String> {
+    let load = Load::of(&args.workload, &[args.lock])?;
+    load.check_arrivals()?;
     // By default, the retry limit ends the wait before the timeout does.
-    let wait = wait.unwrap_or_else(|| {
-        cap.saturating_mul(max_retries).saturating_add(ATTEMPTS_ALLOWANCE).min(TIME_MAX)
-    });
-    Race {
-        scenario: "retry",
-        lock,
-        units: stock,
-        buyers: concurrency,
-        processes,
-        work,
-        ttl,
-        mistake: None,
-        retry: RetryOptions { policy, base, cap, max_retries, wait, ..RetryOptions::default() },
-    }
+    let RetryOptions { cap, max_retries, .. } = load.retry(RetryPolicy::Fixed);
+    let wait = cap.saturating_mul(max_retries).saturating_add(ATTEMPTS_ALLOWANCE).min(TIME_MAX);
+    Ok(Load { wait: load.wait.or(Some(wait)), ..load })
 }
 
 /// Groups the runs by policy. A policy without runs is left out.

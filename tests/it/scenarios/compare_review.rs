@@ -28,12 +28,32 @@ fn met<'a>(report: &'a Value, lock: &str, id: &str) -> Vec<&'a str> {
     checks.map(|it| it["met"].as_str().unwrap()).collect()
 }
 
-/// Two arrivals are too few for a backlog.
+/// The default of 20 s has 96 arrivals, which are too few for a p99.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn p99_lengthens_the_default_run_until_it_can_pass() {
+    let (code, report) = run("--lock=atomic --rate=4.8 --p99=60s").await;
+    assert_eq!((code, met(&report, "atomic", "copes")), (0, vec!["yes"]), "{report:#}");
+    let [run] = list(&report["parts"][0], "evidence") else { panic!("{report:#}") };
+    assert_eq!(run["purchases"], 101);
+    assert!(report["parts"][0]["title"].as_str().unwrap().contains(" for 21s "));
+}
+
+#[tokio::test]
+async fn the_default_ttl_outlasts_the_work() {
+    let (code, report) = run("--lock=fenced --rate=10 --duration=100ms --work=2100ms").await;
+    assert_eq!((code, column(&report, "settings", "ttl")), (0, vec!["5s"]), "{report:#}");
+}
+
+/// Two arrivals are too few for a backlog, and for a pass.
 #[tokio::test]
 async fn p99_decides_whether_a_strategy_copes_and_the_exit_code() {
     let load = "--lock=atomic --rate=20 --duration=100ms --work=200ms --wait=60s";
     let (code, report) = run(&format!("{load} --p99=60s")).await;
-    assert_eq!((code, met(&report, "atomic", "copes")), (0, vec!["yes"]), "{report:#}");
+    assert_eq!((code, met(&report, "atomic", "copes")), (2, vec!["unknown"]), "{report:#}");
+    let seen = report["parts"][0]["checks"][1]["seen"].as_str().unwrap();
+    assert!(seen.ends_with("but there were 2. Pass --duration=5s."), "{seen}");
     assert_eq!(column(&report, "capacity", "value"), ["20"]);
 
     let (code, report) = run(&format!("{load} --p99=199ms")).await;
@@ -52,7 +72,8 @@ async fn only_with_p99_does_one_overloaded_strategy_fail_the_run() {
     let gate = format!("{load} --p99=60s");
     let ((plain, _), (gated, report)) = tokio::join!(run(load), run(&gate));
     assert_eq!((plain, gated), (0, 1), "{report:#}");
-    assert_eq!([met(&report, "atomic", "copes"), met(&report, "safe", "copes")], [["yes"], ["no"]]);
+    let results = ["atomic", "safe"].map(|it| met(&report, it, "copes"));
+    assert_eq!(results, [["unknown"], ["no"]]);
 }
 
 /// The utilisation of `queue` depends only on the work, so it is 90% on any machine.

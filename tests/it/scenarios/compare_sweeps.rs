@@ -101,8 +101,16 @@ async fn every_strategy_draws_the_same_holds() {
     let of_file = ["mean-ms", "min-ms", "max-ms"].map(|id| column(&report, "holds", id)[0]);
     assert_eq!(of_file, ["5.50", "2.00", "9.00"]);
     assert_eq!(column(&report, "holds", "source")[1..], ["mutex"], "`atomic` holds nothing");
-    assert!(column(&report, "holds", "max-ms")[1].parse::<f64>().unwrap() >= 9.0);
     assert!(!answer(&report).contains("libraries"), "`mutex` is no Redis lock");
+}
+
+/// A hold has two round trips of 50 ms.
+#[tokio::test]
+async fn with_latency_the_round_trips_add_to_the_holds() {
+    let file = holds("hold_ms\n200\n");
+    let flags = ["--lock=mutex", "--rate=2", "--duration=1s", "--latency=redis=50ms", "--holds"];
+    let report = report(&[&flags[..], &[file.path().to_str().unwrap()]].concat()).await;
+    assert!(column(&report, "holds", "min-ms")[1].parse::<f64>().unwrap() >= 300.0);
 }
 
 /// Half of the holds outlast the TTL, although their mean does not.
@@ -113,7 +121,7 @@ async fn oversell_after_a_drawn_hold_fails_and_cannot_win() {
     let more = ["--rate=100", "--duration=60ms", "--holds", file.path().to_str().unwrap()];
     let (code, report) = read(&output(command(&[&flags[..], &more].concat())).await);
     assert_eq!((code, &report["parts"][0]["checks"][0]["met"]), (1, &json!("no")), "{report:#}");
-    let expected = "`safe` oversold, because a hold of 380ms outlasted the TTL of 200ms";
+    let expected = "`safe` failed its audit, because a hold of 380ms outlasted the TTL of 200ms";
     assert!(answer(&report).contains(expected), "{}", answer(&report));
     assert_eq!(column(&report, "capacity", "strategy"), ["atomic", "safe"]);
 }

@@ -10,6 +10,7 @@ mod compare_review;
 mod compare_support;
 mod compare_sweeps;
 mod failover;
+mod flash_sale;
 mod leader;
 mod nemesis;
 mod partition;

@@ -42,7 +42,7 @@ impl Run<'_> {
 
     /// Whether a command other than `serve` uses this flag of the HTTP server or of the logs.
     fn uses(&self, id: &str) -> bool {
-        use Scenario::{ChooseTtl, Compare, Nemesis, Partition};
+        use Scenario::{ChooseTtl, Nemesis, Partition};
         // These send their purchases to Locklab servers that they start.
         let has_servers = matches!(self.scenario, Some(Nemesis(_) | Partition(_)));
         match id {
@@ -51,7 +51,8 @@ impl Run<'_> {
             "workers" => has_servers || self.is_checker(),
             "keep" | "log_slow" | "otlp_endpoint" | "otlp_sample" => has_servers,
             "max_in_flight" => {
-                has_servers || matches!(self.scenario, Some(Compare(it)) if !it.rate.is_empty())
+                let workload = self.scenario.and_then(Scenario::workload);
+                has_servers || workload.is_some_and(|it| !it.rate.is_empty())
             }
             "history" => !matches!(self.scenario, None | Some(ChooseTtl(_) | Partition(_))),
             "queue_max" => self.scenario.is_some(),

@@ -1,10 +1,9 @@
 //! A scenario uses its own flags, unless other flags contradict them.
 
 use clap::ArgMatches;
-use tokio::time::Duration;
 
 use crate::{
-    CrashArgs, PartName, PartitionArgs, Scenario,
+    CrashArgs, PartName, PartitionArgs, Scenario, WorkloadArgs,
     parsers::predecessor,
     typed::{is_typed, typed},
 };
@@ -20,10 +19,11 @@ type Problems = Vec<(&'static str, String)>;
 pub(super) fn problems(scenario: &Scenario, matches: &ArgMatches) -> Problems {
     match scenario {
         Scenario::Crash(args) => of_crash(args, matches),
+        Scenario::Oversell(args) => of_retries(&args.strategies(), &[args.retry], &args.workload),
         Scenario::Retry(args) => {
-            of_retries(&[args.lock], &Vec::from_iter(args.policies()), args.base, args.cap)
+            of_retries(&[args.lock], &Vec::from_iter(args.policies()), &args.workload)
         }
-        Scenario::Compare(args) => of_retries(&args.lock, &args.policies(), args.base(), args.cap),
+        Scenario::Compare(args) => of_retries(&args.lock, &args.policies(), &args.workload),
         Scenario::Partition(args) => of_partition(args, matches),
         _ => Vec::new(),
     }
@@ -43,28 +43,28 @@ fn of_crash(args: &CrashArgs, matches: &ArgMatches) -> Problems {
     problems
 }
 
-/// A default `--base` or `--cap` has given way to a typed one by now.
+/// A default `--base` has given way to a typed `--cap` by now.
 fn of_retries(
     strategies: &[StrategyId],
     policies: &[RetryPolicy],
-    base: Duration,
-    cap: Duration,
+    workload: &WorkloadArgs,
 ) -> Problems {
     let definitions = || strategies.iter().map(|it| it.definition());
     let mut problems = Vec::new();
     if policies == [RetryPolicy::None] && definitions().any(|it| it.uses_retry_policy()) {
-        // A purchase also waits for a row, for an SQL connection, and in the queue.
-        let blocks = definitions().any(|it| {
-            it.id == StrategyId::Queue
-                || it.store != Store::Redis
-                || matches!(it.backend, Backend::Postgres | Backend::MySql)
-        });
+        // A purchase also waits for a thread, a row or an SQL connection, and in the queue.
+        let blocks = workload.threads.is_some()
+            || definitions().any(|it| {
+                it.id == StrategyId::Queue
+                    || it.store != Store::Redis
+                    || matches!(it.backend, Backend::Postgres | Backend::MySql)
+            });
         let unused = ["base", "cap", "max-retries"].into_iter().chain((!blocks).then_some("wait"));
         let text = "has no effect with --retry=none. Remove it, or choose another --retry";
         problems.extend(unused.map(|flag| (flag, text.to_owned())));
     }
-    if cap < base {
-        let base = duration::format(base);
+    if workload.cap < workload.base() {
+        let base = duration::format(workload.base());
         let text = format!(
             "is below --base ({base}), so no retry would wait that long. Raise or remove --cap"
         );

@@ -5,13 +5,8 @@ use tokio::time::Duration;
 use super::{case::Case, rules::checks_tokens};
 use crate::{
     Harness, ScenarioError,
-    compare::{
-        self,
-        benchmark_run::Sample,
-        checks,
-        load::{Cell, Load},
-    },
-    harness::settings::Settings,
+    compare::{self, benchmark_run::Sample, cell::Cell, checks},
+    harness::{load::Load, settings::Settings},
     pause,
 };
 use locklab_cli::ProcessCount;
@@ -23,7 +18,7 @@ use locklab_shop::{
 };
 
 /// How long each strategy is raced.
-pub const RACE: Duration = Duration::from_secs(1);
+const RACE: Duration = Duration::from_secs(1);
 /// Longer work is scaled down to this, which already limits the throughput of a lock.
 const WORK_MAX: Duration = Duration::from_millis(20);
 /// A single client cannot show whether a lock excludes others.
@@ -46,21 +41,14 @@ pub struct Measurement {
 }
 
 /// The load of a case, scaled down to what can be measured quickly on one machine.
-fn load(case: &Case) -> Load {
+pub fn load(case: &Case) -> Load {
     Load {
         buyers: case.buyers.clamp(BUYERS_MIN, BUYERS_MAX),
-        rate: None,
-        products: 1,
         duration: RACE,
         work: case.work.min(WORK_MAX),
-        tail: None,
         ttl: case.ttl.max(TTL_MIN),
-        base: Duration::from_millis(5),
-        poll: None,
-        cap: Duration::from_millis(100),
-        wait: None,
-        max_retries: None,
         processes: if case.processes == ProcessCount::Many { PROCESSES } else { 1 },
+        ..Load::DEFAULT
     }
 }
 

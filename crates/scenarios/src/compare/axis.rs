@@ -1,6 +1,6 @@
 //! The flag whose values a sweep measures.
 
-use super::load::Load;
+use crate::harness::load::Load;
 use locklab_locks::duration;
 use locklab_report::counted;
 use locklab_shop::{measure::clock::millis, strategy::StrategyId};

@@ -3,43 +3,33 @@
 
 use std::thread;
 
-use futures_util::{StreamExt, TryStreamExt, stream};
 use serde::Serialize;
 use serde_json::Value;
 use tokio::time::{Duration, Instant};
 
-use super::{
-    arrivals::{self, Arrival},
-    handoff_latency::hand_offs,
-    holds::Holds,
-    lag,
-    load::{Cell, Load},
-    traffic::Traffic,
-};
+use super::{cell::Cell, handoff_latency::hand_offs, holds::Holds, lag, traffic::Traffic};
 use crate::{
     FinalState, Harness, ScenarioError,
     harness::{
+        load::Load,
         race::{
-            self,
-            buyer_plan::{Plan, shuffled, spread},
+            Race,
+            arrivals::Arrival,
+            buyer_plan::{Plan, spread},
             worker_pool::WorkerPool,
         },
         settings,
     },
 };
 use locklab_lab::Lab;
-use locklab_lab_report::RunEntry;
+use locklab_lab_report::{RunEntry, SellOut};
 use locklab_locks::wait::RetryPolicy;
 use locklab_report::LockOutcome;
 use locklab_shop::{
     bottleneck::Totals,
     measure::{cpu, sample},
-    product::Product,
-    stock::STOCK_MAX,
+    outcome::Outcome,
 };
-
-/// How many products are put on sale or audited at once.
-const PRODUCTS_AT_ONCE: usize = 4;
 
 /// With fewer attempts per second, most CPU time is that of idle timers.
 const ATTEMPT_RATE_MIN: f64 = 500.0;
@@ -65,7 +55,7 @@ pub struct Sample {
     pub purchases: usize,
     /// How many units were sold, by the ledger.
     pub sold: i64,
-    /// Throughput: sales per second of the measured time.
+    /// Throughput: sales per second of the measured time. With a stock, that ends at the last sale.
     pub sold_per_s: f64,
     /// The latency of each sale, excluding work, in ms.
     pub waits_ms: Vec<f64>,
@@ -119,10 +109,6 @@ impl Sample {
 type CpuTimes = [Option<Duration>; 2];
 
 impl Cell {
-    pub fn name(&self) -> String {
-        format!("{}, retry={}", self.lock.name(), self.policy.name())
-    }
-
     /// Whether a ranking of these samples counts this cell. Under `fifo`, most purchases send no
     /// lock commands, which would flatter every lock. So it counts only as the sole policy.
     pub fn is_ranked(self, samples: &[Sample]) -> bool {
@@ -139,76 +125,64 @@ impl Cell {
         run: u32,
         seed: u64,
     ) -> Result<Sample, ScenarioError> {
-        let race = load.race(self);
-        let products = self.create_products(harness, race.scenario, load.products).await?;
-        let plans = shuffled(load.buyers, seed, |buyer| {
-            let plan = Plan::new(buyer, race.order(&products[0]));
-            Plan { until: Some(load.duration), products: products.clone(), ..plan }
-        });
-        let arrivals = arrivals::schedule(load, holds, seed);
-        let mut generator = None;
-        let (purchases, cpu_times, elapsed) = if load.processes <= 1 {
-            let started = Instant::now();
-            let before = self.cpu_times(&harness.lab, None);
-            let (purchases, lag) = lag::sampled(async {
-                if load.rate.is_none() {
-                    return race::run(harness, plans, 1).await;
-                }
-                let (purchases, lag) = arrivals::run(harness, &race, &products, &arrivals).await?;
-                generator = Some(lag);
-                Ok(purchases)
-            })
-            .await;
-            let mut purchases = purchases?;
-            purchases.totals.add(&lag, 1.0);
-            (purchases, since(before, self.cpu_times(&harness.lab, None)), started.elapsed())
-        } else {
+        let mut sale = self.race(load).open(harness, seed, &[]).await?;
+        if let Some(holds) = holds {
+            holds.assign(&mut sale.arrivals, seed);
+        }
+        let mut workers = None;
+        if load.processes > 1 {
             // The first purchases of new processes make connections, and are not counted.
             let warm = spread(self.warm_up(harness, load).await?, load.processes);
-            let mut processes = settings::unrecorded(WorkerPool::start(harness, warm)).await?;
-            processes.race().await?;
-            processes.assign(spread(plans, load.processes)).await?;
-            let started = Instant::now();
-            let before = self.cpu_times(&harness.lab, Some(&processes));
-            let purchases = processes.race().await?;
-            let cpu_times = since(before, self.cpu_times(&harness.lab, Some(&processes)));
-            let elapsed = started.elapsed();
-            processes.end().await?;
-            (purchases, cpu_times, elapsed)
-        };
-        let audits = products.iter().map(|it| FinalState::of(&harness.lab, it, self.lock));
-        let states: Vec<FinalState> =
-            stream::iter(audits).buffered(PRODUCTS_AT_ONCE).try_collect().await?;
+            let started = settings::unrecorded(WorkerPool::start(harness, warm)).await?;
+            workers.insert(started).race().await?;
+        }
+        let started = Instant::now();
+        let before = self.cpu_times(&harness.lab, workers.as_ref());
+        let (result, lag, cpu_wait) = lag::sampled(sale.run(harness, workers.as_mut())).await;
+        let (mut purchases, generator_lag) = result?;
+        let cpu_times = since(before, self.cpu_times(&harness.lab, workers.as_ref()));
+        let elapsed = started.elapsed();
+        match workers {
+            Some(workers) => workers.end().await?,
+            None => purchases.totals.add(&lag, 1.0),
+        }
+        let states = sale.final_states(harness).await?;
+        let left = Vec::from_iter(states.iter().map(|it| it.tally.expected()));
         let cpu_share = cpu_share(cpu_times, elapsed);
         let traffic = Traffic {
             cpu_share,
             cpu_demand: cpu_share
                 .and_then(|it| self.cpu_demand(it, load, &purchases.totals, elapsed)),
+            cpu_wait,
             clients_max: harness.config.max_in_flight,
-            generator_lag: generator,
-            ..Traffic::new(self.lock, load, &arrivals, &purchases)
+            generator_lag,
+            sell_out: load.stock.and_then(|stock| {
+                SellOut::of(
+                    &purchases.entries,
+                    load.cart.into(),
+                    (stock as i64, &left),
+                    load.hottest(),
+                )
+            }),
+            ..Traffic::new(self.lock, load, &sale.arrivals, &purchases)
         };
         let sample = self.summarize(load, run, (&purchases.entries, traffic), &states, cpu_times);
-        Ok(Sample { expired_hold: expired_hold(load, &arrivals, &states), ..sample })
-    }
-
-    async fn create_products(
-        self,
-        harness: &Harness,
-        scenario: &str,
-        count: u32,
-    ) -> Result<Vec<Product>, ScenarioError> {
-        let products = (0..count).map(|_| harness.create_product(scenario, self.lock, STOCK_MAX));
-        stream::iter(products).buffered(PRODUCTS_AT_ONCE).try_collect().await
+        Ok(Sample { expired_hold: expired_hold(load, &sale.arrivals, &states), ..sample })
     }
 
     /// The warm-up purchases that open connections: one per client, on separate products.
     pub async fn warm_up(self, harness: &Harness, load: &Load) -> Result<Vec<Plan>, ScenarioError> {
-        let count = load.products.min(load.buyers);
-        let products = self.create_products(harness, "warm-up", count).await?;
-        let base = load.base.min(WARM_UP_DELAY_MAX);
-        let patient = Load { base, poll: None, wait: None, max_retries: None, ..*load };
-        let race = patient.race(Self { policy: RetryPolicy::Fixed, ..self });
+        let patient = Load {
+            stock: None,
+            products: load.products.min(load.buyers),
+            base: load.base.min(WARM_UP_DELAY_MAX),
+            poll: None,
+            wait: None,
+            max_retries: None,
+            ..*load
+        };
+        let race = Race::new("warm-up", self.lock, RetryPolicy::Fixed, &patient);
+        let products = race.create_products(harness).await?;
         let clients = (0..load.buyers).zip(products.iter().cycle());
         Ok(clients.map(|(buyer, it)| Plan::new(buyer, race.order(it))).collect())
     }
@@ -255,11 +229,14 @@ impl Cell {
         // A client that arrives buys once, so it has no share of the units.
         let buyers = if load.rate.is_some() { 0 } else { load.buyers };
         let began_ns = entries.iter().map(|entry| entry.began_ns).min().unwrap_or_default();
-        let until_ns = began_ns.saturating_add(load.duration.as_nanos() as u64);
         let sales = || entries.iter().filter(|entry| entry.success);
+        let until_ns = match sales().map(|entry| entry.ended_ns).max() {
+            Some(last_ns) if load.stock.is_some() => last_ns,
+            _ => began_ns.saturating_add(load.duration.as_nanos() as u64),
+        };
         let in_time = sales().map(|entry| share_in_time(entry.ended_ns, until_ns, load.work));
-        let sent = entries.len() - traffic.generator_lag.map_or(0, |it| it.unsent);
-        let tries = sent as u64 + traffic.retries;
+        let sold_out = entries.iter().filter(|entry| entry.outcome == Outcome::SoldOut).count();
+        let tries = (entries.len() - traffic.unsent - sold_out) as u64 + traffic.retries;
         let units = |buyer| sales().filter(|entry| entry.buyer == buyer).count() as f64;
         let units: Vec<f64> = (0..buyers).map(units).collect();
         let longest = (0..buyers).map(|buyer| {
@@ -271,11 +248,14 @@ impl Cell {
         });
         let longest_ms = longest.max().map_or(f64::NAN, |it| it as f64 / 1e6);
         // If nothing was sold, the cost of a sale is not known.
-        let per_sale = |it: f64| if sold > 0 { it / sold as f64 } else { f64::NAN };
+        let per_sale =
+            |it: f64| if sold > 0 { it * f64::from(load.cart) / sold as f64 } else { f64::NAN };
         let micros =
             |it: Option<Duration>| per_sale(it.map_or(f64::NAN, |it| it.as_nanos() as f64 / 1e3));
         let undecided = entries.iter().filter(|entry| !entry.outcome.is_decided());
-        let holds = entries.iter().map(|entry| entry.hold_ms).filter(|hold| *hold > 0.0);
+        // A purchase that finds no stock does no work.
+        let holds = entries.iter().filter(|entry| entry.outcome != Outcome::SoldOut);
+        let holds = holds.map(|entry| entry.hold_ms).filter(|hold| *hold > 0.0);
         Sample {
             cell: self,
             load: *load,
@@ -284,7 +264,8 @@ impl Cell {
             run,
             purchases: entries.len(),
             sold,
-            sold_per_s: in_time.fold(0.0, |sum, it| sum + it) / load.duration.as_secs_f64(),
+            sold_per_s: in_time.fold(0.0, |sum, it| sum + it)
+                / ((until_ns - began_ns) as f64 / 1e9),
             waits_ms: sales().map(|entry| (entry.duration_ms - entry.work_ms).max(0.0)).collect(),
             holds_ms: holds.collect(),
             hand_offs_ms: states.iter().flat_map(|it| hand_offs(&it.history)).collect(),
@@ -312,7 +293,7 @@ fn expired_hold(load: &Load, arrivals: &[Arrival], states: &[FinalState]) -> Opt
     load.tail?;
     let failed = states.iter().enumerate().filter(|(_, state)| !state.verdict.ok);
     let longest = failed.map(|(product, _)| {
-        let works = arrivals.iter().filter(|it| it.product == product).map(|it| it.work);
+        let works = arrivals.iter().filter(|it| it.cart.contains(&product)).map(|it| it.work);
         works.max().filter(|work| *work > load.ttl)
     });
     longest.collect::<Option<Vec<_>>>()?.into_iter().max()

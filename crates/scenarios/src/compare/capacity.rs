@@ -9,7 +9,7 @@ use super::{
 use locklab_report::{Table, summary::short};
 
 /// The most strategies that the answer has a sentence for. The table has all.
-const SENTENCES_MAX: usize = 5;
+pub const SENTENCES_MAX: usize = 5;
 
 fn sentence(axis: Axis, series: &Series) -> String {
     let name = series.name();
@@ -97,6 +97,7 @@ fn p99_with_range(Point { p99_ms, run_p99s_ms: runs, .. }: &Point) -> String {
 fn cause(point: &Point) -> String {
     match point.cause() {
         Some(cause) => cause.name(),
+        None if point.time.all.lacks_threads() => "too few threads",
         None if point.turns_clients_away() => "clients turned away",
         None if point.has_backlog || point.is_overloaded() => "growing backlog",
         None => "p99 above the target",

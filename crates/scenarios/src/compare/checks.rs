@@ -1,17 +1,16 @@
-//! Checks each strategy's guarantee under sustained load. The stock never runs out, so double sales
-//! appear as lost updates.
+//! Checks each strategy's guarantee under sustained load. While there is stock, double sales appear
+//! as lost updates.
 
 use std::collections::BTreeSet;
 
 use tokio::time::Duration;
 
-use super::{
-    benchmark_run::Sample,
-    load::{Cell, Load},
-    sweep::Sweep,
-};
-use crate::harness::expected_result::{
-    EXPIRED, Guarantee, NO_RACE, missing_sales, most_demanding_policy, record_undecided,
+use super::{benchmark_run::Sample, cell::Cell, sweep::Sweep};
+use crate::harness::{
+    expected_result::{
+        EXPIRED, Guarantee, NO_RACE, missing_sales, most_demanding_policy, record_undecided,
+    },
+    load::Load,
 };
 use locklab_locks::{duration, wait::RetryPolicy};
 use locklab_report::Part;
@@ -19,12 +18,8 @@ use locklab_shop::strategy::StrategyId;
 
 /// What a strategy promises under this load, if it is measured with these retry policies.
 pub fn guarantee(lock: StrategyId, load: &Load, policies: &[RetryPolicy]) -> Guarantee {
-    let policy = match most_demanding_policy(policies.iter().copied(), load.processes) {
-        // Clients loop. If they outlast a lease, the effect is that of a retry.
-        RetryPolicy::None if load.duration > load.ttl => RetryPolicy::Fixed,
-        policy => policy,
-    };
-    Guarantee::listed(&load.race(Cell { lock, policy }))
+    let policy = most_demanding_policy(policies.iter().copied(), load.processes);
+    Guarantee::listed(&Cell { lock, policy }.race(load))
 }
 
 /// Whether a strategy that is safe within its TTL can oversell with this work.
@@ -85,7 +80,9 @@ pub fn judge(part: &mut Part, lock: StrategyId, load: &Load, samples: &[&Sample]
         "with retry={retries}, the clients bought {sold} units ({oversold} oversold, {lost} lost \
          updates). The {audit}"
     );
-    if let Some(missing) = missing_sales(samples.iter().map(|it| (it.waits_ms.len(), it.sold))) {
+    if let Some(missing) =
+        missing_sales(samples.iter().map(|it| (it.waits_ms.len() * load.cart as usize, it.sold)))
+    {
         observed += &format!(". {missing}");
     }
     let gaps: Vec<&String> = samples.iter().flat_map(|it| it.gaps.first()).collect();
@@ -100,17 +97,23 @@ pub fn judge(part: &mut Part, lock: StrategyId, load: &Load, samples: &[&Sample]
     }
     let is_clean = not_ok == 0 && lost == 0 && oversold == 0;
     let is_explained_by_expiry = samples.iter().all(|it| it.ok || it.ttl_violated > 0);
-    // A rate comes from one process, so its run is a measurement even if `fifo` spares the lock.
-    let takes_turns =
-        load.rate.is_some() && samples.iter().all(|it| load.race(it.cell).is_fifo_queued());
     // `None` if clients contend under any of the retry policies.
-    let no_contention = samples.iter().map(|it| load.race(it.cell).no_contention_reason()).min();
-    let no_contention = no_contention.flatten().filter(|_| !takes_turns);
+    let no_contention =
+        samples.iter().map(|it| it.cell.race(load).no_contention_reason()).min().flatten();
+    // A run with a rate is a measurement, even if `fifo` or a single thread spares the lock.
+    let takes_turns = load.rate.is_some() && no_contention.is_some();
+    let no_contention = no_contention.filter(|_| !takes_turns);
     let is_uncontended = samples.iter().all(|it| it.traffic.contended == Some(0));
     let is_untested = takes_turns || load.rate.is_some() && is_uncontended;
     if takes_turns && is_clean {
-        observed +=
-            ". Lock not tested: `fifo` makes purchases take turns. To test it, use another --retry";
+        observed += match load.threads {
+            Some(1) => {
+                ". Lock not tested: on one thread, purchases take turns. To test it, raise --threads"
+            }
+            _ => {
+                ". Lock not tested: `fifo` makes purchases take turns. To test it, use another --retry"
+            }
+        };
     } else if is_untested && is_clean {
         observed += ". No purchase found the lock held. To test the lock, raise --rate or --work";
     }

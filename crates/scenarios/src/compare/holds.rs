@@ -2,11 +2,14 @@
 
 use std::path::Path;
 
-use rand::{RngExt, rngs::SmallRng, seq::SliceRandom};
+use rand::{RngExt, SeedableRng, rngs::SmallRng, seq::SliceRandom};
 use tokio::time::Duration;
 
-use super::load::Tail;
-use crate::{ScenarioError, choose_ttl::hold_times};
+use crate::{
+    ScenarioError,
+    choose_ttl::hold_times,
+    harness::{load::Tail, race::arrivals::Arrival},
+};
 use locklab_cli::{Config, HoldsFormat};
 use locklab_hold_times::HoldTimes;
 use locklab_report::{counted, summary::short};
@@ -19,6 +22,8 @@ pub struct Holds {
     /// The name of the file, without its folder.
     pub name: String,
     pub times: HoldTimes,
+    /// With `--latency`, the times are only the work.
+    includes_round_trips: bool,
 }
 
 impl Holds {
@@ -43,7 +48,7 @@ impl Holds {
             Some(name) => name.to_string_lossy().into_owned(),
             None => "standard input".to_owned(),
         };
-        Ok(Self { name, times })
+        Ok(Self { name, times, includes_round_trips: config.latency.is_zero() })
     }
 
     pub fn mean(&self) -> Duration {
@@ -56,12 +61,20 @@ impl Holds {
         Tail {
             longest: from_millis(sorted[sorted.len() - 1]),
             weighted_mean: from_millis(squares / sorted.iter().sum::<f64>()),
+            includes_round_trips: self.includes_round_trips,
         }
+    }
+
+    /// Gives each arrival a hold as its work.
+    pub fn assign(&self, arrivals: &mut [Arrival], seed: u64) {
+        // The arrivals were drawn from `seed` itself.
+        let works = self.draw(arrivals.len(), &mut SmallRng::seed_from_u64(!seed));
+        arrivals.iter_mut().zip(works).for_each(|(arrival, work)| arrival.work = work);
     }
 
     /// Draws one hold from each of `count` equal strata, in random order. Independent draws would
     /// give a short run another share of slow holds, and so another load, than the file has.
-    pub fn draw(&self, count: usize, rng: &mut SmallRng) -> Vec<Duration> {
+    fn draw(&self, count: usize, rng: &mut SmallRng) -> Vec<Duration> {
         let sorted = &self.times.sorted;
         let draw = |stratum: usize| {
             let share = (stratum as f64 + rng.random::<f64>()) / count as f64;
@@ -79,15 +92,13 @@ fn from_millis(millis: f64) -> Duration {
 
 #[cfg(test)]
 pub(super) mod tests {
-    use rand::SeedableRng;
-
     use super::*;
 
     /// 12 ms, but 1% take 800 ms.
     pub fn slow_tail() -> Holds {
         let file = "12ms\n".repeat(99) + "800ms\n";
         let times = locklab_hold_times::parse(file.as_bytes(), Default::default()).unwrap();
-        Holds { name: String::new(), times }
+        Holds { name: String::new(), times, includes_round_trips: true }
     }
 
     #[test]

@@ -2,18 +2,24 @@
 
 use super::{
     benchmark_run::Sample,
+    cell::Cell,
     checks,
     holds::Holds,
-    load::{Cell, Load},
     ranking::Series,
     sweep::Sweep,
     wording::{format_number, listed},
 };
-use crate::choose_ttl::hold_times;
+use crate::{choose_ttl::hold_times, harness::load::Load};
 use locklab_cli::each_once;
 use locklab_locks::duration;
 use locklab_report::{Column, Part, Picture, Table, picture::Group};
-use locklab_shop::{measure::sample, strategy::StrategyId};
+use locklab_shop::{
+    measure::{clock::millis, sample},
+    strategy::StrategyId,
+};
+
+/// The simulated holds may be longer than those of the file by this share.
+const HOLD_TOLERANCE: f64 = 0.1;
 
 const QUANTILES: [(Column, f64); 5] = [
     (("min-ms", "min ms"), 0.0),
@@ -39,7 +45,7 @@ pub fn add(part: &mut Part, sweep: &Sweep, samples: &[Sample], all: &[Series]) {
     let columns = Vec::from_iter(columns.chain(QUANTILES.map(|(column, _)| column)));
     let title = "Hold times. Those of a strategy include its round trips, at its heaviest load";
     part.tables.extend((!rows.is_empty()).then(|| Table::new("holds", title, &columns, rows)));
-    if let Some(Holds { name, times }) = &sweep.holds {
+    if let Some(Holds { name, times, .. }) = &sweep.holds {
         part.tables.push(hold_times::input_table(times));
         let runs = samples.iter().map(|it| &it.traffic.works_ms);
         let drawn = runs.max_by_key(|it| it.len()).cloned().unwrap_or_default();
@@ -60,15 +66,25 @@ pub fn notes(sweep: &Sweep, cells: &[Cell], samples: &[Sample]) -> Vec<String> {
     let ttls = sweep.loads.chunk_by(|one, other| one.ttl == other.ttl);
     let mut notes =
         Vec::from_iter(ttls.flat_map(|it| ttl_notes(holds, cells, &it[it.len() - 1], samples)));
-    if cells.iter().any(|it| it.lock == StrategyId::Queue) {
-        let note = "`queue` estimates an order's wait from that order's own work, so it turns slow \
-            orders away first.";
-        notes.push(note.to_owned());
+    let file_ms = millis(holds.mean());
+    let has_longer_holds = |lock: &StrategyId| {
+        let own = samples.iter().filter(|it| it.cell.lock == *lock && *lock != StrategyId::Queue);
+        sample::mean(&Vec::from_iter(own.flat_map(|it| &it.traffic.hold_overheads_ms).copied()))
+            > HOLD_TOLERANCE * file_ms
+    };
+    let locks = each_once(&Vec::from_iter(cells.iter().map(|it| it.lock)));
+    let longer =
+        listed(locks.into_iter().filter(has_longer_holds).map(|it| format!("`{}`", it.name())));
+    if holds.tail().includes_round_trips && !longer.is_empty() {
+        notes.push(format!(
+            "The holds of {longer} were longer than in your file, because the round trips here \
+             took longer than some of your holds. The forecast is pessimistic."
+        ));
     }
     notes
 }
 
-/// Which strategies have oversold or can, because a hold exceeds the TTL of this load.
+/// Which strategies have lost updates or can oversell, because a hold exceeds the TTL of this load.
 fn ttl_notes(holds: &Holds, cells: &[Cell], load: &Load, samples: &[Sample]) -> Vec<String> {
     let mut notes = Vec::new();
     let longest = holds.tail().longest;
@@ -80,7 +96,8 @@ fn ttl_notes(holds: &Holds, cells: &[Cell], load: &Load, samples: &[Sample]) -> 
         let own = samples.iter().filter(|it| it.cell.lock == lock && it.load.ttl == load.ttl);
         match checks::expired_hold(&Vec::from_iter(own)).map(duration::format) {
             Some(hold) => notes.push(format!(
-                "{name} oversold, because a hold of {hold} outlasted the TTL of {ttl}. Raise --ttl."
+                "{name} failed its audit, because a hold of {hold} outlasted the TTL of {ttl}. \
+                 Raise --ttl."
             )),
             None => unharmed.push(name),
         }

@@ -2,8 +2,8 @@
 
 use tokio::time::Duration;
 
-use super::load::{Cell, Load};
-use crate::Harness;
+use super::cell::Cell;
+use crate::{Harness, harness::load::Load};
 use locklab_cli::{CompareArgs, each_once};
 use locklab_locks::{duration, wait::RetryPolicy};
 use locklab_shop::{
@@ -23,8 +23,8 @@ pub fn poll(args: &CompareArgs) -> Option<Duration> {
         }
         None => is_redis_lock(lock),
     };
-    let is_default = !args.rate.is_empty() && args.base.is_empty();
-    (is_default && args.lock.iter().copied().any(polls)).then(|| POLL.min(args.cap))
+    let is_default = !args.workload.rate.is_empty() && args.workload.base.is_empty();
+    (is_default && args.lock.iter().copied().any(polls)).then(|| POLL.min(args.workload.cap))
 }
 
 /// The policies of `--retry`. One is enough for a strategy that ignores them.
@@ -35,7 +35,7 @@ pub fn listed(args: &CompareArgs, lock: StrategyId) -> Vec<RetryPolicy> {
 
 /// The policy of a sweep without `--retry`: the way in which most clients of this lock wait.
 pub async fn usual(harness: &Harness, args: &CompareArgs, lock: StrategyId) -> RetryPolicy {
-    if !args.base.is_empty() || !args.rate.is_empty() && is_redis_lock(lock) {
+    if !args.workload.base.is_empty() || !args.workload.rate.is_empty() && is_redis_lock(lock) {
         return RetryPolicy::Fixed;
     }
     let manager = harness.lab.shop().lock_manager_of(lock);
@@ -53,7 +53,7 @@ pub fn note(cells: &[Cell], loads: &[Load]) -> Option<String> {
     let waited = match cell.policy {
         RetryPolicy::Fixed => {
             let delays =
-                each_once(&Vec::from_iter(loads.iter().map(|it| it.race(*cell).retry.base)));
+                each_once(&Vec::from_iter(loads.iter().map(|it| it.retry(cell.policy).base)));
             format!(
                 "polled every {}",
                 Vec::from_iter(delays.into_iter().map(duration::format)).join(" or ")

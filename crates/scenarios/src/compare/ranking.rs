@@ -3,14 +3,10 @@
 use std::{cmp::Ordering, ptr, time::Duration};
 
 use super::{
-    axis::Axis,
-    benchmark_run::Sample,
-    checks,
-    load::{Cell, Load},
-    sweep::Sweep,
-    sweep_point::Point,
+    axis::Axis, benchmark_run::Sample, cell::Cell, checks, sweep::Sweep, sweep_point::Point,
     wording::UNKNOWN,
 };
+use crate::harness::load::Load;
 use locklab_cli::CompareArgs;
 use locklab_report::{Column, LockOutcome};
 use locklab_shop::strategy::StrategyId;
@@ -250,13 +246,15 @@ pub(super) mod tests {
             p50_ms: 1.0,
             p99_ms: run_p99s_ms.median,
             max_ms: run_p99s_ms.max,
+            hottest_p99_ms: f64::NAN,
+            sell_outs: Vec::new(),
             p99_target_ms: None,
             run_p99s_ms,
             time: TimeParts::default(),
             attempts: 1.0,
             failure: None,
             has_backlog: false,
-            utilisation: 0.5,
+            utilisation: 0.1,
             findings: found(Cause::Lock),
             is_users_pool: false,
         }

@@ -5,10 +5,11 @@ use std::collections::BTreeMap;
 
 use super::{
     benchmark_run::Sample,
-    load::{Cell, Load},
+    cell::Cell,
     ranking::{Ranking, Series, Verdict},
-    wording::{UNKNOWN, format_number, listed, percent},
+    wording::{UNKNOWN, format_number, listed, percent, throughput_unit},
 };
+use crate::harness::load::Load;
 use locklab_lab_report::chart;
 use locklab_locks::wait::RetryPolicy;
 use locklab_report::{Part, Picture, Table, counted, picture::Group, summary::rough};
@@ -19,42 +20,11 @@ const TICK_US: f64 = 10_000.0;
 /// The minimum number of ticks for the rounding error to be negligible.
 const TICKS_MIN: f64 = 5.0;
 
-/// Adds the figures of one strategy for each retry policy, with a sample for each run.
-pub fn figures(part: &mut Part, policies: &[RetryPolicy], samples: &[&Sample]) {
-    for policy in policies {
-        let name = policy.name();
-        let known = |of: fn(&Sample) -> f64| {
-            let own = samples.iter().filter(|it| it.cell.policy == *policy).map(|it| of(it));
-            own.filter(|it| it.is_finite()).collect::<Vec<_>>()
-        };
-        part.measure(
-            format!("throughput.{name}"),
-            format!("retry={name}: throughput"),
-            "units/s",
-            known(|it| it.sold_per_s),
-        );
-        let title = format!("retry={name}: p99 latency, excluding work");
-        part.measure(
-            format!("p99-latency.{name}"),
-            title,
-            "ms",
-            known(|it| sample::quantile(&it.waits_ms, 0.99)),
-        );
-        let failed = known(|it| 100.0 * it.traffic.turned_away as f64 / it.purchases as f64);
-        part.measure(
-            format!("failed.{name}"),
-            format!("retry={name}: failed purchases"),
-            "%",
-            failed,
-        );
-    }
-}
-
 /// How wide the longest bar of a chart is in a terminal, in characters.
 const BAR_WIDTH: f64 = 10.0;
 
 /// One row for each strategy, with its best retry policy. This is what a terminal shows.
-fn overview(part: &mut Part, best: &[(CellSamples<'_>, &Series)]) {
+fn overview(part: &mut Part, best: &[(CellSamples<'_>, &Series)], unit: &'static str) {
     let speed = |of: &CellSamples<'_>| sample::median(&of.values(|it| it.sold_per_s));
     let max = best.iter().map(|(of, _)| speed(of)).fold(1.0, f64::max);
     let row = |(of, Series { warning, .. }): &(CellSamples<'_>, &Series)| {
@@ -88,7 +58,7 @@ fn overview(part: &mut Part, best: &[(CellSamples<'_>, &Series)]) {
     let table = Table::new("best", title, &columns, best.iter().map(row).collect()).with_keys(2);
     part.tables.push(Table { keeps_cells_whole: true, ..table });
     let speeds = best.iter().map(|(of, _)| of.group(&of.name(), |it| it.sold_per_s)).collect();
-    part.pictures.push(Picture::bars("Throughput", "units/s", speeds));
+    part.pictures.push(Picture::bars("Throughput", unit, speeds));
 }
 
 /// What was run, and how to read the figures.
@@ -125,7 +95,7 @@ pub fn side_by_side(
     });
     let best: Vec<_> = best.collect();
     let mut part = Part::new("comparison", title(best.len(), policies, load));
-    overview(&mut part, &best);
+    overview(&mut part, &best, throughput_unit(load));
     let cells: Vec<CellSamples<'_>> = cells
         .iter()
         .copied()
@@ -151,7 +121,7 @@ pub fn side_by_side(
         let own = cells.iter().filter(|of| of.retry().is_none_or(|it| it == policy.name()));
         let title = format!("Throughput, retry={}", policy.name());
         let speeds = own.map(|of| of.group(of.lock(), |it| it.sold_per_s)).collect();
-        part.pictures.push(Picture::bars(&title, "units/s", speeds));
+        part.pictures.push(Picture::bars(&title, throughput_unit(load), speeds));
     }
     let best = Vec::from_iter(best.into_iter().map(|(of, _)| of));
     for (family, group) in [(Family::Lock, "locks"), (Family::LockFree, "data store only")] {
@@ -194,7 +164,7 @@ pub fn answer(ranking: &Ranking<'_>) -> Option<String> {
             raise --duration";
         return Some(format!("No winner: {reason}."));
     }
-    let rate = best.throughput.words(" units/s");
+    let rate = best.throughput.words(&format!(" {}", throughput_unit(&best.load)));
     let result = format!("{} sold {rate}", name(first));
     if first.is_failing() {
         return Some(format!("No winner: {result}, but {}.", best.failure_words()));

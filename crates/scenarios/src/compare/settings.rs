@@ -1,12 +1,7 @@
 //! The Settings table of a comparison.
 
-use super::{
-    axis::Axis,
-    load::{Cell, Load},
-    sweep::Sweep,
-    wording::UNKNOWN,
-};
-use crate::harness::settings::Settings;
+use super::{axis::Axis, cell::Cell, sweep::Sweep, wording::UNKNOWN};
+use crate::harness::{load::Load, settings::Settings};
 use locklab_cli::{Config, each_once, waits_on_connection};
 use locklab_report::Table;
 use locklab_shop::strategy::server::Backend;

@@ -2,9 +2,12 @@
 
 use tokio::time::Duration;
 
-use super::{axis::Axis, holds::Holds, load::Load, policies};
-use crate::ScenarioError;
-use locklab_cli::{CompareArgs, Config, each_once};
+use super::{axis::Axis, holds::Holds, policies};
+use crate::{
+    ScenarioError,
+    harness::load::{ARRIVALS_MAX, Load},
+};
+use locklab_cli::{CompareArgs, Config, WorkloadArgs, each_once};
 use locklab_report::counted;
 use locklab_shop::strategy::StrategyId;
 
@@ -17,10 +20,8 @@ const WORKS_PER_RUN: f64 = 200.0;
 const DURATIONS: [f64; 2] = [4.0, 20.0];
 /// The longest default duration with `--holds`, whose slow holds need longer to average out.
 const HOLDS_DURATION_MAX: f64 = 60.0;
-/// The most arrivals of a run. Each is kept in memory.
-const ARRIVALS_MAX: usize = 500_000;
-/// Enough clients to open every connection of a default pool.
-const WARM_UP_CLIENTS: u32 = 20;
+/// Enough clients to open every connection of a default pool, or one for each thread.
+const WARM_UP_CLIENTS: [u32; 2] = [20, 100];
 const WARM_UP_WORK_MAX: Duration = Duration::from_millis(10);
 
 /// The loads of a comparison. They differ in at most one flag.
@@ -51,31 +52,28 @@ impl Sweep {
 
 /// The loads that the flags ask for.
 pub async fn read(args: &CompareArgs, config: &Config) -> Result<Sweep, ScenarioError> {
-    let CompareArgs { rate: rates, concurrency: concurrencies, work: works, .. } = args;
-    check_flags(args)?;
+    let WorkloadArgs { rate: rates, work: works, ttl: ttls, base: bases, .. } = &args.workload;
+    let concurrencies = &args.workload.concurrency;
+    let load = Load::of(&args.workload, &args.lock)?;
+    args.check_lists()?;
     let holds = match &args.holds {
         Some(path) => Some(Holds::read(config, path, &args.holds_format).await?),
         None => None,
     };
+    let tail = holds.as_ref().map(Holds::tail);
+    let longest = tail.map(|it| it.longest).or(works.iter().copied().max()).unwrap_or_default();
+    let outlasting = Duration::from_secs_f64((2.0 * longest.as_secs_f64()).ceil());
     let load = Load {
-        buyers: args.clients(),
-        rate: rates.first().copied(),
-        products: args.products,
-        duration: args.duration.unwrap_or_default(),
-        work: holds.as_ref().map_or(works[0], Holds::mean),
-        tail: holds.as_ref().map(Holds::tail),
-        ttl: args.ttl[0],
-        base: args.base(),
+        work: holds.as_ref().map_or(load.work, Holds::mean),
+        tail,
+        ttl: if ttls.is_empty() { load.ttl.max(outlasting) } else { load.ttl },
         poll: policies::poll(args),
-        cap: args.cap,
-        wait: args.wait,
-        max_retries: args.max_retries,
-        processes: args.processes,
+        ..load
     };
-    let (axis, mut loads): (Axis, Vec<Load>) = if args.ttl.len() > 1 {
-        (Axis::Ttl, args.ttl.iter().map(|&ttl| Load { ttl, ..load }).collect())
-    } else if args.base.len() > 1 {
-        (Axis::Base, args.base.iter().map(|&base| Load { base, ..load }).collect())
+    let (axis, mut loads): (Axis, Vec<Load>) = if ttls.len() > 1 {
+        (Axis::Ttl, ttls.iter().map(|&ttl| Load { ttl, ..load }).collect())
+    } else if bases.len() > 1 {
+        (Axis::Base, bases.iter().map(|&base| Load { base, ..load }).collect())
     } else if works.len() > 1 {
         (Axis::Work, works.iter().map(|&work| Load { work, ..load }).collect())
     } else if rates.is_empty() {
@@ -87,62 +85,23 @@ pub async fn read(args: &CompareArgs, config: &Config) -> Result<Sweep, Scenario
         loads.sort_by(|one, other| axis.value(one).total_cmp(&axis.value(other)));
     }
     for own in &mut loads {
-        // Only the default of --cap can be below --base.
-        own.cap = own.cap.max(own.base);
-        if args.duration.is_none() {
+        if args.workload.duration.is_none() {
             // The values of a setting need one duration, to get the same arrivals.
             own.duration = default_duration(if axis.is_setting() { &load } else { own }, args.runs);
         }
-        check_arrivals(own)?;
+        own.check_arrivals()?;
     }
     Ok(Sweep { axis, loads: each_once(&loads), holds })
 }
 
-fn check_flags(args: &CompareArgs) -> Result<(), String> {
-    let CompareArgs { rate, concurrency, work, ttl, base, .. } = args;
-    let is_open = !rate.is_empty();
-    let lengths = [rate.len(), concurrency.len(), work.len(), ttl.len(), base.len()];
-    let closed_max = CompareArgs::CLOSED_DURATION_MAX;
-    let problem = if is_open && !concurrency.is_empty() {
-        "--rate and --concurrency cannot be combined. Use --rate for clients that arrive at random \
-         times, or --concurrency for clients that purchase in a loop"
-    } else if is_open && args.processes > 1 {
-        "--rate does not support --processes, because one process sends all arrivals. Remove \
-         --processes, or use --concurrency instead of --rate"
-    } else if !is_open && args.holds.is_some() {
-        "--holds needs --rate. Add the purchases per second, such as --rate=100, or use --work for \
-         clients that purchase in a loop"
-    } else if !is_open && args.p99.is_some() {
-        "--p99 needs --rate, because clients in a loop slow down with the strategy. Add the \
-         purchases per second, such as --rate=100"
-    } else if !is_open && (ttl.len() > 1 || base.len() > 1) {
-        "a list in --ttl or --base needs --rate, which gives each value the same arrivals. Add the \
-         purchases per second, such as --rate=100"
-    } else if lengths.into_iter().filter(|it| *it > 1).count() > 1 {
-        "only one of --rate, --concurrency, --work, --ttl and --base can be a list. Give the \
-         others one value"
-    } else if !is_open && args.duration > Some(closed_max) {
-        return Err(format!("--duration can be at most {closed_max:?} without --rate"));
-    } else {
-        return Ok(());
-    };
-    Err(problem.to_owned())
-}
-
-fn check_arrivals(load: &Load) -> Result<(), String> {
-    let Load { rate: Some(rate), duration, .. } = load else { return Ok(()) };
-    let run = format!("a run of {duration:?} at --rate={rate}");
-    match load.arrivals() {
-        0 => Err(format!("{run} has no arrival. Raise --duration or --rate")),
-        1..=ARRIVALS_MAX => Ok(()),
-        count => Err(format!(
-            "{run} has {count} arrivals, but the limit is {ARRIVALS_MAX}. Lower --duration or --rate"
-        )),
-    }
-}
-
-/// A duration that is long enough for a p99, and for a backlog to show.
+/// A duration that is long enough for a p99, and for a backlog to show or the stock to sell.
 pub fn default_duration(load: &Load, runs: u32) -> Duration {
+    if load.stock.is_some() {
+        // Clients in a loop stop when the stock is gone.
+        let in_loop = WorkloadArgs::CLOSED_DURATION_MAX;
+        let least = Duration::from_secs_f64(DURATIONS[0]);
+        return load.rate.map_or(in_loop, |_| load.sale_duration().max(least));
+    }
     let work = load.tail.map_or(load.work, |it| it.weighted_mean).as_secs_f64();
     // Clients in a loop take turns at a lock.
     let interval = load.rate.map_or(work, f64::recip);
@@ -158,7 +117,8 @@ pub fn default_duration(load: &Load, runs: u32) -> Duration {
 
 /// The load that opens the connections which the heaviest load of a sweep needs.
 pub fn warm_up_load(load: Load) -> Load {
-    let buyers = load.buyers.max(WARM_UP_CLIENTS);
+    let [min, max] = WARM_UP_CLIENTS;
+    let buyers = load.threads.unwrap_or(min).clamp(min, max).max(load.buyers);
     Load { buyers, work: load.work.min(WARM_UP_WORK_MAX), ..load }
 }
 

@@ -1,7 +1,11 @@
 //! The figures of one strategy and retry policy at one value of a sweep, over all its runs.
 
-use super::{benchmark_run::Sample, load::Load, time_parts::TimeParts, traffic, wording::percent};
+use super::{
+    benchmark_run::Sample, lag::CpuWait, time_parts::TimeParts, traffic, wording::percent,
+};
+use crate::harness::load::Load;
 use locklab_cli::CompareArgs;
+use locklab_lab_report::SellOut;
 use locklab_report::{
     LockOutcome,
     summary::{Summary, short},
@@ -11,10 +15,11 @@ use locklab_shop::{
     measure::{clock::millis, sample},
     reason::{FAILED_SHARE_MAX, Failures},
     strategy::{Exclusion, server::Backend},
+    time::Part,
 };
 
-/// From this utilisation on, a queue can need longer than a run to reach its steady state.
-const UNSETTLED_UTILISATION: f64 = 0.85;
+/// With fewer purchases, the p99 is the maximum.
+pub const PURCHASES_MIN: usize = 100;
 /// In this many relaxation times, the p99 of a queue that starts empty nears its steady value.
 const RELAXATION_TIMES: f64 = 10.0;
 
@@ -24,7 +29,7 @@ pub struct Point {
     pub purchases: usize,
     /// Sales per second.
     pub throughput: Summary,
-    /// The share of purchases that bought nothing.
+    /// The share of purchases that failed.
     pub turned_away: f64,
     /// Why they did. It omits those that the generator could not send.
     pub failures: Failures,
@@ -34,6 +39,8 @@ pub struct Point {
     /// The p99 of the purchases of all runs together.
     pub p99_ms: f64,
     pub max_ms: f64,
+    /// The p99 of the hottest product's purchases. NaN if none is hotter.
+    pub hottest_p99_ms: f64,
     /// The highest p99 with which a strategy copes.
     pub p99_target_ms: Option<f64>,
     /// Each run's own p99.
@@ -45,7 +52,9 @@ pub struct Point {
     pub failure: Option<LockOutcome>,
     /// Whether the backlog grew in the median run.
     pub has_backlog: bool,
-    /// The rate times the mean hold, per product. NaN without a rate, or if purchases of a product
+    /// Each run of a limited stock.
+    pub sell_outs: Vec<SellOut>,
+    /// The rate times the mean hold, for the hottest product. NaN without a rate, or if purchases of a product
     /// need not take turns.
     pub utilisation: f64,
     /// What limited the runs, the cheapest change first.
@@ -67,7 +76,7 @@ impl Point {
         let throughput = Summary::of(&each(&|it| it.sold_per_s))?;
         let run_p99s_ms =
             Summary::of(&each(&|it| sample::quantile(&it.traffic.latencies_ms, 0.99)))?;
-        let sent = 1.0 - share(&|it| it.traffic.generator_lag.map_or(0.0, |it| it.unsent as f64));
+        let sent = 1.0 - share(&|it| it.traffic.unsent as f64);
         let contention = share(&|it| it.traffic.contended.map_or(f64::NAN, |it| it as f64)) / sent;
 
         let definition = cell.lock.definition();
@@ -86,7 +95,8 @@ impl Point {
             .find(|it| matches!(it, Backend::Postgres | Backend::MySql));
         let mut totals = Totals::default();
         runs.iter().for_each(|it| totals.add(&it.traffic.totals, 1.0));
-        Some(Self {
+        let hottest = runs.iter().flat_map(|it| &it.traffic.hottest_latencies_ms).copied();
+        let mut point = Self {
             load,
             purchases: latencies.len(),
             throughput,
@@ -96,17 +106,36 @@ impl Point {
             p50_ms: sample::median(&latencies),
             p99_ms: sample::quantile(&latencies, 0.99),
             max_ms: sample::quantile(&latencies, 1.0),
+            hottest_p99_ms: sample::quantile(&Vec::from_iter(hottest), 0.99),
             p99_target_ms: args.p99.map(millis),
             run_p99s_ms,
             time: runs.iter().map(|it| it.traffic.time).fold(TimeParts::default(), TimeParts::and),
             attempts: median(&|it| it.tries_per_sale),
             failure: runs.iter().filter_map(|it| it.outcome).max().filter(|it| !it.is_right()),
-            has_backlog: traffic::is_growing(median(&|it| it.traffic.backlog_growth), &load),
-            utilisation: rate * mean_hold_s / f64::from(load.products),
+            sell_outs: runs.iter().filter_map(|it| it.traffic.sell_out.clone()).collect(),
+            // A sale is expected to queue, and its queue drains when the stock is gone.
+            has_backlog: load.stock.is_none()
+                && traffic::is_growing(median(&|it| it.traffic.backlog_growth), &load),
+            utilisation: rate * mean_hold_s * load.hottest_share(),
             findings: bottleneck::find(cell.lock, &totals, &generator(runs), Interface::Compare),
             is_users_pool: load.rate.is_some()
                 && args.sized_pools.contains(&pool.unwrap_or(Backend::Redis)),
-        })
+        };
+        if load.rate.is_some() && !point.fails_on_any_setup() && !point.copes() {
+            let wait = CpuWait {
+                locklab_ms: median(&|it| it.traffic.cpu_wait.locklab_ms),
+                servers_ms: median(&|it| it.traffic.cpu_wait.servers_ms),
+            };
+            let service_s = match totals.holds > 0.0 {
+                true => totals.hold_time / totals.holds,
+                false => (totals.time[Part::Backend] + totals.time[Part::Work]) / totals.purchases,
+            };
+            let busy =
+                wait.finding(definition.round_trips_needed, service_s * 1e3, point.utilisation);
+            point.findings.retain(|it| busy.is_none() || it.cause != Cause::Cpu);
+            point.findings.splice(..0, busy);
+        }
+        Some(point)
     }
 
     pub fn turns_clients_away(&self) -> bool {
@@ -121,13 +150,14 @@ impl Point {
     pub fn reasons(&self) -> String {
         let unsent = (self.turned_away * self.purchases as f64).round() - self.failures.total();
         let reasons = (self.failures.total() > 0.0).then(|| self.failures.to_string());
-        let unsent = (unsent > 0.0).then(|| format!("{unsent} not sent in time"));
+        let fate = if self.load.threads.is_some() { "got no thread" } else { "not sent" };
+        let unsent = (unsent > 0.0).then(|| format!("{unsent} {fate} in time"));
         Vec::from_iter(reasons.into_iter().chain(unsent)).join(", ")
     }
 
     /// Whether no run of any length could keep up. A short one may not show that.
     pub fn is_overloaded(&self) -> bool {
-        self.utilisation >= 1.0
+        self.utilisation >= 1.0 && self.load.stock.is_none()
     }
 
     pub fn copes(&self) -> bool {
@@ -140,6 +170,8 @@ impl Point {
             Some(format!("its audit failed ({})", failure.words()))
         } else if self.turns_clients_away() {
             Some(self.failure_words())
+        } else if let Some(missed @ 1..) = self.sell_outs.iter().map(|it| it.missed).max() {
+            Some(format!("it did not sell {missed} of the units that its clients wanted"))
         } else if self.is_overloaded() {
             Some(format!("the load is {} of the physical limit", percent(self.utilisation)))
         } else if self.has_backlog {
@@ -161,14 +193,22 @@ impl Point {
     }
 
     pub fn is_p99_a_lower_bound(&self) -> bool {
-        self.utilisation >= UNSETTLED_UTILISATION
+        self.has_queue()
             && (self.has_backlog || self.load.duration.as_secs_f64() < self.settling_time_s())
+    }
+
+    /// Whether independent clients take turns at a lock, for an endless stock.
+    pub fn has_queue(&self) -> bool {
+        self.utilisation.is_finite() && self.load.stock.is_none()
     }
 
     /// How long a run must last to show the steady p99. Infinite at the physical limit.
     pub fn settling_time_s(&self) -> f64 {
-        let Load { rate, products, tail, .. } = self.load;
-        let mean_hold_s = self.utilisation * f64::from(products) / rate.unwrap_or(f64::NAN);
+        if !self.has_queue() {
+            return 0.0;
+        }
+        let Load { rate, tail, .. } = self.load;
+        let mean_hold_s = self.utilisation / self.load.hottest_share() / rate.unwrap_or(f64::NAN);
         let hold_s = mean_hold_s.max(tail.map_or(0.0, |it| it.weighted_mean.as_secs_f64()));
         // The relaxation time of an M/M/1 queue.
         RELAXATION_TIMES * hold_s / (1.0 - self.utilisation.min(1.0).sqrt()).powi(2)
@@ -176,9 +216,9 @@ impl Point {
 
     /// Whether the audit failed, or the work alone needs the lock all the time.
     fn fails_on_any_setup(&self) -> bool {
-        let Load { rate, work, products, .. } = self.load;
-        let work_share = rate.unwrap_or_default() * work.as_secs_f64() / f64::from(products);
-        self.failure.is_some() || self.is_overloaded() && work_share >= 1.0
+        let Load { rate, work, .. } = self.load;
+        let work_share = rate.unwrap_or_default() * work.as_secs_f64() * self.load.hottest_share();
+        self.failure.is_some() || self.utilisation >= 1.0 && work_share >= 1.0
     }
 
     /// The limit of the setup that these runs met, and what helps. Their figures then say nothing

@@ -3,15 +3,18 @@
 use super::{
     axis::Axis,
     benchmark_run::Sample,
-    capacity, holds_report,
-    load::{Cell, Load},
+    capacity,
+    cell::Cell,
+    holds_report,
     ranking::{Ranking, Series},
     report, review,
+    sale_report::Sale,
     sweep::Sweep,
-    sweep_point::Point,
+    sweep_point::{PURCHASES_MIN, Point},
     time_report,
     wording::{format_number, percent},
 };
+use crate::harness::load::Load;
 use locklab_cli::{CompareArgs, each_once};
 use locklab_lab_report::chart;
 use locklab_report::{
@@ -19,10 +22,7 @@ use locklab_report::{
     picture::{Curves, Group},
     summary::Summary,
 };
-use locklab_shop::{bottleneck::Cause, strategy::StrategyId};
-
-/// With fewer purchases, the p99 is the maximum.
-const PURCHASES_MIN: usize = 100;
+use locklab_shop::bottleneck::Cause;
 
 /// The answer, and the part that supports it.
 pub fn of(
@@ -45,6 +45,17 @@ pub fn of(
         ),
     );
     let heaviest = &loads[loads.len() - 1];
+    if heaviest.stock.is_some() {
+        let sale = Sale::new(all);
+        part.tables.extend([sale.table(*axis), table(*axis, all)]);
+        part.pictures.push(sale.chart());
+        time_report::add(&mut part, *axis, true, all, &ranking);
+        if sweep.holds.is_some() {
+            holds_report::add(&mut part, sweep, samples, all);
+        }
+        let sentences = [sale.answer(*axis), holds_report::notes(sweep, cells, samples)];
+        return (Some(sentences.concat().join(" ")), part);
+    }
     part.tables.extend(heaviest.rate.map(|_| capacity::table(*axis, &ranking)));
     part.tables.push(table(*axis, all));
     let p99 = |it: &Point| (it.p99_ms, it.run_p99s_ms);
@@ -61,8 +72,7 @@ pub fn of(
     let verdict = ranking.verdict().filter(|it| all.len() > 1 && it.first.highest().is_some());
     if let Some(verdict) = verdict {
         // The default of --lock begins with no choice of the user.
-        let is_chosen = !args.lock.iter().copied().eq(StrategyId::built_in());
-        let baseline = all.iter().find(|it| is_chosen && it.lock == args.lock[0]);
+        let baseline = all.iter().find(|it| args.is_lock_typed && it.lock == args.lock[0]);
         sentences.extend(baseline.and_then(|it| review::gain(*axis, &verdict, it)));
         sentences.push(review::demands(verdict.first));
     }
@@ -93,7 +103,8 @@ fn lower_bound_note(point: &Point) -> Option<String> {
     }
     point.is_p99_a_lower_bound().then(|| {
         format!(
-            "the utilisation is {utilisation}, so p99 is a lower bound. A longer --duration helps"
+            "at a utilisation of {utilisation}, the queue had not settled, so p99 is a lower \
+             bound. A longer --duration helps"
         )
     })
 }
@@ -110,7 +121,11 @@ fn table(axis: Axis, all: &[Series]) -> Table {
         ("attempts", "attempts per sale"),
         ("note", "note"),
     ];
-    let columns = [&Series::key_columns(axis)[..], &columns].concat();
+    let mut columns = [&Series::key_columns(axis)[..], &columns].concat();
+    let has_hottest = points().any(|(_, it)| it.load.hottest().is_some());
+    let after_p99 = columns.len() - 3;
+    columns
+        .splice(after_p99..after_p99, has_hottest.then_some(("hottest-p99-ms", "hottest p99 ms")));
     let row = |(series, point): (&Series, &Point)| {
         let figures = [
             format_number(point.throughput.median),
@@ -122,7 +137,10 @@ fn table(axis: Axis, all: &[Series]) -> Table {
             format_number(point.attempts),
             note(series, point),
         ];
-        [&series.keys(axis, point)[..], &figures].concat()
+        let mut cells = [&series.keys(axis, point)[..], &figures].concat();
+        cells
+            .splice(after_p99..after_p99, has_hottest.then(|| format_number(point.hottest_p99_ms)));
+        cells
     };
     let few = match points().any(|(_, it)| it.purchases < PURCHASES_MIN) {
         true => {

@@ -1,6 +1,6 @@
 //! Where the time of some purchases went: of all of them, and of the slowest.
 
-use std::cmp::Reverse;
+use std::{cmp::Reverse, time::Duration};
 
 use strum::VariantArray;
 
@@ -20,16 +20,18 @@ pub struct TimeParts {
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Sum {
     time: TimeSpent,
+    /// The wait for one of `--threads`, which comes before every part.
+    thread: Duration,
     purchases: usize,
 }
 
 impl TimeParts {
     /// Sums up the purchases of one run.
-    pub fn of(times: &[TimeSpent]) -> Self {
+    pub fn of(times: &[(TimeSpent, Duration)]) -> Self {
         let mut sorted = Vec::from_iter(times);
-        sorted.sort_by_cached_key(|it| Reverse(it.total()));
-        let sum = |times: &[&TimeSpent]| {
-            let each = times.iter().map(|&&time| Sum { time, purchases: 1 });
+        sorted.sort_by_cached_key(|(time, thread)| Reverse(time.total() + *thread));
+        let sum = |times: &[&(TimeSpent, Duration)]| {
+            let each = times.iter().map(|&&(time, thread)| Sum { time, thread, purchases: 1 });
             each.fold(Sum::default(), Sum::and)
         };
         Self { all: sum(&sorted), slowest: sum(&sorted[..times.len().div_ceil(100)]) }
@@ -43,20 +45,28 @@ impl TimeParts {
 impl Sum {
     fn and(mut self, other: Self) -> Self {
         other.time.parts().for_each(|(part, time)| self.time.add(part, time));
-        Self { purchases: self.purchases + other.purchases, ..self }
+        Self {
+            purchases: self.purchases + other.purchases,
+            thread: self.thread + other.thread,
+            ..self
+        }
     }
 
-    /// The mean of each part per purchase, in ms.
-    pub fn means_ms(&self) -> Vec<f64> {
-        let mean = |&part: &Part| millis(self.time[part]) / self.purchases.max(1) as f64;
-        Part::VARIANTS.iter().map(mean).collect()
+    /// The mean of each part per purchase, in ms. With threads, the wait for one comes last.
+    pub fn means_ms(&self, has_threads: bool) -> Vec<f64> {
+        let parts = Part::VARIANTS.iter().map(|it| self.time[*it]);
+        let times = parts.chain(has_threads.then_some(self.thread));
+        times.map(|it| millis(it) / self.purchases.max(1) as f64).collect()
+    }
+
+    /// Whether purchases spent longer waiting for a thread than on one.
+    pub fn lacks_threads(&self) -> bool {
+        self.thread > self.time.total()
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use std::time::Duration;
-
     use super::*;
 
     #[test]
@@ -64,15 +74,15 @@ mod tests {
         let spent = |part, ms| {
             let mut time = TimeSpent::default();
             time.add(part, Duration::from_millis(ms));
-            time
+            (time, Duration::ZERO)
         };
         let mut times = vec![spent(Part::Work, 10); 200];
         times[7] = spent(Part::Retry, 400);
         times[99] = spent(Part::Lock, 200);
         let one = TimeParts::of(&times);
         for TimeParts { all, slowest } in [one, one.and(one).and(TimeParts::of(&[]))] {
-            assert_eq!(all.means_ms(), [1.0, 2.0, 0.0, 0.0, 0.0, 9.9, 0.0]);
-            assert_eq!(slowest.means_ms(), [100.0, 200.0, 0.0, 0.0, 0.0, 0.0, 0.0]);
+            assert_eq!(all.means_ms(false), [1.0, 2.0, 0.0, 0.0, 0.0, 9.9, 0.0]);
+            assert_eq!(slowest.means_ms(false), [100.0, 200.0, 0.0, 0.0, 0.0, 0.0, 0.0]);
         }
     }
 }

@@ -43,16 +43,23 @@ pub fn add(part: &mut Part, axis: Axis, is_sweep: bool, all: &[Series], ranking:
     for (_, title, select) in SELECTIONS {
         let stacks = points(shown.iter().copied()).map(|(series, point)| Stack {
             name: name(series, point),
-            values: select(&point.time).means_ms(),
+            values: select(&point.time).means_ms(point.load.threads.is_some()),
         });
         part.pictures.push(Picture::Stacks(Stacks {
             title: title.to_owned(),
             unit: "ms",
-            parts: time::Part::VARIANTS.iter().map(|it| it.name()).collect(),
-            colours: time::Part::VARIANTS.iter().map(|it| it.colour()).collect(),
+            parts: parts(all).map(|(name, _)| name).collect(),
+            colours: parts(all).map(|(_, colour)| colour).collect(),
             stacks: stacks.collect(),
         }));
     }
+}
+
+/// The name and the colour of each part of a purchase's time.
+fn parts(all: &[Series]) -> impl Iterator<Item = (&'static str, &'static str)> {
+    let has_threads = points(all.iter()).any(|(_, it)| it.load.threads.is_some());
+    let parts = time::Part::VARIANTS.iter().map(|it| (it.name(), it.colour()));
+    parts.chain(has_threads.then_some(("thread", "#b5a48b")))
 }
 
 fn points<'a>(
@@ -64,7 +71,7 @@ fn points<'a>(
 fn time_table(axis: Axis, keys: usize, all: &[Series]) -> Table {
     let rows = points(all.iter()).flat_map(|(series, point)| {
         SELECTIONS.map(|(name, _, select)| {
-            let means_ms = select(&point.time).means_ms();
+            let means_ms = select(&point.time).means_ms(point.load.threads.is_some());
             let figure = |ms: f64| if ms == 0.0 { "0".to_owned() } else { format_number(ms) };
             let cells = series.keys(axis, point).into_iter().take(keys).chain([name.to_owned()]);
             cells.chain(means_ms.into_iter().map(figure)).collect()
@@ -75,7 +82,7 @@ fn time_table(axis: Axis, keys: usize, all: &[Series]) -> Table {
     let [strategy, _, value] = Series::key_columns(axis);
     let columns = [strategy, ("policy", "policy"), value].into_iter().take(keys);
     let columns = columns.chain([("purchases", "purchases")]);
-    let parts = time::Part::VARIANTS.iter().map(|it| (it.name(), it.name()));
+    let parts = parts(all).map(|(name, _)| (name, name));
     let title = "Where the time went, in ms per purchase. The parts add up to the mean latency \
         (docs/bottlenecks.md)";
     Table {

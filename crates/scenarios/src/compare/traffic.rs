@@ -4,13 +4,18 @@ use std::iter;
 
 use serde::Serialize;
 
-use super::{
-    arrivals::{Arrival, GeneratorLag},
+use super::{lag::CpuWait, time_parts::TimeParts};
+use crate::harness::{
     load::Load,
-    time_parts::TimeParts,
+    race::{
+        arrivals::{Arrival, GeneratorLag},
+        client::Purchases,
+    },
 };
-use crate::harness::race::worker_process::Purchases;
-use locklab_shop::{bottleneck::Totals, measure::clock::millis, strategy::StrategyId};
+use locklab_lab_report::SellOut;
+use locklab_shop::{
+    bottleneck::Totals, measure::clock::millis, outcome::Outcome, strategy::StrategyId,
+};
 
 #[derive(Debug, Default, Serialize)]
 pub struct Traffic {
@@ -18,6 +23,9 @@ pub struct Traffic {
     pub arrivals_ms: Vec<f64>,
     /// How long each took from then on, however it ended.
     pub latencies_ms: Vec<f64>,
+    /// The same for the purchases of the hottest product, if one is hotter.
+    #[serde(skip)]
+    pub hottest_latencies_ms: Vec<f64>,
     /// The work that each drew from `--holds`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub works_ms: Vec<f64>,
@@ -28,8 +36,11 @@ pub struct Traffic {
     pub time: TimeParts,
     /// What the bottleneck is named from.
     pub totals: Totals,
-    /// The number of purchases that bought nothing.
+    /// The number of purchases that failed. One that found no stock has not.
     pub turned_away: usize,
+    /// How many of them gave up before they could start.
+    #[serde(skip)]
+    pub unsent: usize,
     /// The retries of all purchases together.
     pub retries: u64,
     /// How many found the lock held, or waited behind another. `None` if the strategy has no lock
@@ -41,20 +52,24 @@ pub struct Traffic {
     pub cpu_share: Option<f64>,
     /// The share that the rate would need without retries. `None` if too few attempts tell.
     pub cpu_demand: Option<f64>,
+    pub cpu_wait: CpuWait,
     /// How many arrivals could be pending at once.
     #[serde(skip)]
     pub clients_max: u32,
     /// `None` if clients purchase in a loop.
     pub generator_lag: Option<GeneratorLag>,
+    /// `None` if the stock is endless.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sell_out: Option<SellOut>,
 }
 
 impl Traffic {
     pub fn new(lock: StrategyId, load: &Load, arrivals: &[Arrival], purchases: &Purchases) -> Self {
-        let Purchases { entries, contended, times, totals } = purchases;
+        let Purchases { entries, contended, unsent, times, totals } = purchases;
         let drawn = arrivals.iter().filter(|_| load.tail.is_some());
         let works_ms: Vec<f64> = drawn.map(|it| millis(it.work)).collect();
         let works = works_ms.iter().copied().chain(iter::repeat(millis(load.work)));
-        let holders = entries.iter().zip(works).filter(|(entry, _)| entry.hold_ms > 0.0);
+        let holders = entries.iter().zip(works).filter(|(it, _)| it.success && it.hold_ms > 0.0);
         let hold_overheads_ms = holders.map(|(entry, work_ms)| entry.hold_ms - work_ms).collect();
         let first_ns = entries.iter().map(|it| it.began_ns).min().unwrap_or_default();
         let ms =
@@ -62,7 +77,11 @@ impl Traffic {
         let arrivals_ms: Vec<f64> = entries.iter().map(|it| ms(first_ns, it.began_ns)).collect();
         let latencies_ms: Vec<f64> =
             entries.iter().map(|it| ms(it.began_ns, it.ended_ns)).collect();
+        let is_hot = |products: &[usize]| load.hottest().is_some_and(|it| products.contains(&it));
+        let hot = entries.iter().zip(&latencies_ms).filter(|(it, _)| is_hot(&it.products));
         Self {
+            hottest_latencies_ms: hot.map(|(_, latency_ms)| *latency_ms).collect(),
+            unsent: *unsent,
             backlog_growth: backlog_growth(&arrivals_ms, &latencies_ms, millis(load.duration)),
             arrivals_ms,
             latencies_ms,
@@ -70,7 +89,10 @@ impl Traffic {
             hold_overheads_ms,
             time: TimeParts::of(times),
             totals: totals.clone(),
-            turned_away: entries.iter().filter(|it| !it.success).count(),
+            turned_away: entries
+                .iter()
+                .filter(|it| !it.success && it.outcome != Outcome::SoldOut)
+                .count(),
             retries: entries.iter().map(|it| u64::from(it.retries)).sum(),
             contended: lock.definition().has_waiters().then_some(*contended),
             ..Self::default()
@@ -106,7 +128,7 @@ fn backlog_growth(arrivals_ms: &[f64], latencies_ms: &[f64], duration_ms: f64) -
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::compare::{arrivals::schedule, holds::tests::slow_tail, sweep::default_duration};
+    use crate::compare::{holds::tests::slow_tail, ideal_queue, sweep::default_duration};
 
     /// One run of an ideal FIFO queue for each seed.
     #[test]
@@ -118,13 +140,7 @@ mod tests {
                 Load { rate, work: holds.mean(), tail: Some(holds.tail()), ..Load::EXAMPLE };
             load.duration = default_duration(&load, 1);
             let grows = |seed: &u64| {
-                let mut free_ms = 0.0_f64;
-                let serve = |it: Arrival| {
-                    free_ms = free_ms.max(millis(it.offset)) + millis(it.work);
-                    (millis(it.offset), free_ms - millis(it.offset))
-                };
-                let (arrivals, latencies): (Vec<f64>, Vec<f64>) =
-                    schedule(&load, Some(&holds), *seed).into_iter().map(serve).unzip();
+                let (arrivals, latencies) = ideal_queue::run(&load, Some(&holds), *seed);
                 is_growing(backlog_growth(&arrivals, &latencies, millis(load.duration)), &load)
             };
             (0..100).filter(grows).count()

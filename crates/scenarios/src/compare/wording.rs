@@ -1,5 +1,7 @@
 //! Figures and lists, as the tables and sentences of a comparison write them.
 
+use crate::harness::load::Load;
+
 pub const UNKNOWN: &str = "–";
 
 /// A number that is short enough for its column.
@@ -19,6 +21,10 @@ pub fn percent(share: f64) -> String {
         it if it > 0.0 && it < 10.0 => format!("{:.1}%", it.max(0.1)),
         it => format!("{it:.0}%"),
     }
+}
+
+pub fn throughput_unit(load: &Load) -> &'static str {
+    if load.cart > 1 { "carts/s" } else { "units/s" }
 }
 
 /// Joins names as in "a, b and c".

@@ -11,6 +11,7 @@ use crate::{
     harness::{
         expected_result::{Guarantee, judge, run_until_conclusive},
         holder_process,
+        load::Load,
         race::{self, Race, buyer_plan::Plan},
     },
 };
@@ -32,11 +33,11 @@ async fn run_buyers(
     harness: &Harness,
     race: &Race,
 ) -> Result<(Vec<RunEntry>, FinalState), ScenarioError> {
-    let product = harness.create_product(race.scenario, race.lock, race.units).await?;
+    let product = harness.create_product(race.scenario, race.lock, 1).await?;
     let retry = RetryOptions::default();
     let holder = Plan::new(0, Order { patience: retry, ..race.order(&product) });
     let next = Plan { after: ARRIVAL_DELAY, ..Plan::new(1, race.order(&product)) };
-    let entries = race::run(harness, vec![holder, next], race.processes).await?.entries;
+    let entries = race::run(harness, vec![holder, next], race.load.processes).await?.entries;
     let final_state = FinalState::of(&harness.lab, &product, race.lock).await?;
     Ok((entries, final_state))
 }
@@ -55,11 +56,8 @@ pub async fn run_ttl_edge(
 ) -> Vec<Run> {
     let CrashArgs { ttl, work, .. } = *args;
     let retry = holder_process::fixed_retry(ARRIVAL_DELAY, ttl + work + SLACK);
-    let scenario = "crash";
-    let units = 1;
-    let buyers = 2;
-    let processes = 2;
-    let race = Race { scenario, lock, units, buyers, processes, work, ttl, retry, mistake: None };
+    let load = Load { stock: Some(1), buyers: 2, processes: 2, work, ttl, ..Load::DEFAULT };
+    let race = Race { scenario: "crash", lock, load, retry, mistake: None };
     let guarantee = Guarantee::listed(&race);
     let mut runs = Vec::new();
     let mut have_met = false;

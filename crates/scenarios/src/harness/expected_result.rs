@@ -1,6 +1,9 @@
 //! The expected result of a race, and the check of the actual result against it.
 
-use super::race::{RACES_MAX, Race};
+use super::{
+    load::Load,
+    race::{RACES_MAX, Race},
+};
 use crate::{FinalState, Harness, ScenarioError};
 use locklab_lab_report::{Run, RunEntry};
 use locklab_locks::wait::RetryPolicy;
@@ -33,14 +36,16 @@ impl Guarantee {
         if race.mistake.is_some_and(|mistake| !survives(race.lock.definition(), mistake)) {
             return Self::Oversell;
         }
-        // Buyers arrive after a lease has expired only if they retry, and not from one FIFO queue.
-        let comes_late = race.retry.policy != RetryPolicy::None && !race.is_fifo_queued();
-        let outlasts = race.work > race.ttl && comes_late;
+        // Buyers come after a lease has expired if they retry or keep coming, but not from one FIFO
+        // queue.
+        let Load { work, ttl, duration, processes, .. } = race.load;
+        let comes_late = race.retry.policy != RetryPolicy::None || duration > ttl;
+        let outlasts = work > ttl && comes_late && !race.is_fifo_queued();
         match race.lock.definition().expected {
             Expected::Oversells => Self::Oversell,
             Expected::OversellsOrSticks | Expected::ExactWithinTtl if outlasts => Self::Oversell,
             Expected::OversellsOrSticks | Expected::ExactWithinTtl => Self::ExactWithinTtl,
-            Expected::ExactOnOneServer if race.processes > 1 => Self::Oversell,
+            Expected::ExactOnOneServer if processes > 1 => Self::Oversell,
             Expected::ExactOnOneServer
             | Expected::ExactWhileRenewed
             | Expected::ExactWhileConnected
@@ -112,7 +117,8 @@ pub async fn run_until_conclusive(
             || guarantee.is_conclusive(&final_state.tally)
             || final_state.outcome() == Some(LockOutcome::Inconsistent);
         last = Some(Ok((races, entries, is_contended, final_state)));
-        if is_conclusive && !lacks_contention {
+        // Only a burst is short enough to repeat.
+        if is_conclusive && !lacks_contention || !race.load.duration.is_zero() {
             break;
         }
     }
@@ -296,16 +302,17 @@ mod tests {
     use tokio::time::Duration;
 
     use super::*;
-    use crate::harness::race::worker_process::Purchases;
+    use crate::harness::race::client::Purchases;
     use locklab_shop::strategy::StrategyId;
 
+    const LOAD: Load = Load { stock: Some(1), buyers: 50, ..Load::DEFAULT };
+
+    fn with(load: Load) -> Race {
+        Race::new("test", StrategyId::Safe, RetryPolicy::None, &load)
+    }
+
     fn race() -> Race {
-        let work = Duration::from_millis(5);
-        let ttl = Duration::from_secs(5);
-        let scenario = "test";
-        let lock = StrategyId::Safe;
-        let retry = RetryOptions::default();
-        Race { scenario, lock, units: 1, buyers: 50, processes: 1, work, ttl, retry, mistake: None }
+        with(LOAD)
     }
 
     #[test]
@@ -319,7 +326,7 @@ mod tests {
             ("none", 1, 0, CheckResult::Inconclusive),
             ("atomic", 1, 0, CheckResult::Passed),
         ] {
-            let race = Race { lock: name.parse().unwrap(), processes, ..race() };
+            let race = Race { lock: name.parse().unwrap(), ..with(Load { processes, ..LOAD }) };
             let mut part = Part::new("test", name);
             part.check(Guarantee::Exact.claim(), "nothing was oversold", true);
             let purchases = Purchases { contended, ..Purchases::default() };
@@ -330,8 +337,8 @@ mod tests {
 
     #[test]
     fn guarantee_depends_on_the_workload() {
-        let spread = Race { processes: 2, ..race() };
-        let alone = Race { work: Duration::from_secs(6), ..race() };
+        let spread = with(Load { processes: 2, ..LOAD });
+        let alone = with(Load { work: Duration::from_secs(6), ..LOAD });
         let retry = RetryOptions { policy: RetryPolicy::Fixed, ..RetryOptions::default() };
         let late = Race { retry, ..alone };
         for (name, in_calm, when_spread, when_late) in [
@@ -350,7 +357,9 @@ mod tests {
         }
         // Without retries, or in a FIFO queue, no buyer arrives after the lease has expired.
         assert_eq!(Guarantee::listed(&alone), Guarantee::ExactWithinTtl);
-        let guarantee = |processes| Guarantee::listed(&Race { processes, ..in_line(&late) });
+        let guarantee = |processes| {
+            Guarantee::listed(&Race { load: Load { processes, ..late.load }, ..in_line(&late) })
+        };
         assert_eq!((guarantee(1), guarantee(2)), (Guarantee::ExactWithinTtl, Guarantee::Oversell));
     }
 
@@ -434,10 +443,12 @@ mod tests {
             CheckResult::Passed
         );
         // Nor can a single buyer show it.
-        let alone = Race { buyers: 1, ..race() };
+        let alone = with(Load { buyers: 1, ..LOAD });
         assert_eq!(result(Guarantee::Exact, &alone, &[run(1, true)]), CheckResult::Inconclusive);
         assert_eq!(result(Guarantee::Exact, &alone, &[run(1, false)]), CheckResult::Failed);
-        let enough = Race { units: 50, ..at };
+        let serial = with(Load { threads: Some(1), ..LOAD });
+        assert_eq!(result(Guarantee::Exact, &serial, &[run(1, true)]), CheckResult::Inconclusive);
+        let enough = with(Load { stock: Some(50), ..LOAD });
         assert_eq!(
             result(Guarantee::Oversell, &enough, &[run(1, true)]),
             CheckResult::Inconclusive

@@ -28,6 +28,8 @@ pub struct FinalState {
     pub dropped: u64,
     product: Product,
     lock: StrategyId,
+    /// The other products of its race.
+    others: Vec<Self>,
 }
 
 impl FinalState {
@@ -69,7 +71,18 @@ impl FinalState {
         let tally = evidence.tally;
         let history = evidence.history;
         let product = product.clone();
-        Ok(Self { tally, history, verdict, dropped, product, lock })
+        Ok(Self { tally, history, verdict, dropped, product, lock, others: Vec::new() })
+    }
+
+    /// The product with the worst outcome, which stands for all in [`Self::show`] and [`Self::run`].
+    pub fn worst(mut states: Vec<Self>) -> Self {
+        let index = (0..states.len()).max_by_key(|it| states[*it].outcome()).unwrap_or_default();
+        let worst = states.remove(index);
+        Self { others: states, ..worst }
+    }
+
+    fn all(&self) -> impl Iterator<Item = &Self> {
+        [self].into_iter().chain(&self.others)
     }
 
     /// Whether the audit passed, and exactly `sold` units were sold with no oversell.
@@ -102,16 +115,30 @@ impl FinalState {
     /// Adds the lock's outcome and the recorded evidence to a part.
     pub fn show(&self, part: &mut Part, conditions: impl Serialize) {
         part.record_outcome(self.lock.name(), self.outcome());
-        part.evidence.push(json!({
-            "product_id": self.product.as_str(),
-            "conditions": conditions,
-            "audit": self.audit(),
-            "history": self.history,
+        part.evidence.extend(self.all().map(|it| {
+            json!({
+                "product_id": it.product.as_str(),
+                "conditions": conditions,
+                "audit": it.audit(),
+                "history": it.history,
+            })
         }));
     }
 
     pub fn run(&self, entries: Vec<RunEntry>) -> Run {
-        Run::new(self.lock.name(), &self.tally, self.audit(), entries)
+        let sum = |of: fn(&Tally) -> i64| self.all().map(|it| of(&it.tally)).sum();
+        let tally = Tally {
+            initial: sum(|it| it.initial),
+            stock: sum(|it| it.stock),
+            sold: sum(|it| it.sold),
+        };
+        // The stock that one product has left must not make up for the oversell of another.
+        Run {
+            oversold: sum(Tally::oversold) > 0,
+            units_oversold: sum(Tally::oversold),
+            lost_updates: sum(Tally::lost_updates),
+            ..Run::new(self.lock.name(), &tally, self.audit(), entries)
+        }
     }
 
     /// A timeline with a lane for each order that had a lease; `None` if there was none. `name`

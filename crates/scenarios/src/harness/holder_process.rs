@@ -5,9 +5,7 @@ use nix::sys::signal::Signal;
 use tokio::time::{Duration, Instant};
 
 use super::race::{
-    buyer_plan::Plan,
-    worker_pool::WorkerPool,
-    worker_process::{self, WorkerCommand},
+    buyer_plan::Plan, client, worker_pool::WorkerPool, worker_process::WorkerCommand,
 };
 use crate::{Harness, ScenarioError, harness::settings};
 use locklab_lab_report::RunEntry;
@@ -84,10 +82,8 @@ pub async fn buy(harness: &Harness, plan: Plan) -> Result<RunEntry, ScenarioErro
     settings::note(plan.buyer, &plan.order);
     let shop = harness.lab.shop();
     let faults = harness.lab.faults();
-    let entry = single_entry(
-        worker_process::buy(shop, faults, plan, Instant::now()).await.entries,
-        "a purchase",
-    )?;
+    let entry =
+        single_entry(client::buy(shop, faults, plan, Instant::now()).await.entries, "a purchase")?;
     if entry.outcome.is_decided() {
         return Ok(entry);
     }

@@ -1,49 +1,48 @@
-//! Runs a race: concurrent buyers compete for one product, from one process or several.
+//! Runs a race: clients compete for products of its own, from one process or several.
 
+pub mod arrivals;
 pub mod buyer_plan;
+pub mod catalog;
+pub mod client;
 pub mod worker_pool;
 pub mod worker_process;
 
 use std::{io, sync::Arc};
 
-use tokio::{
-    task::JoinSet,
-    time::{Duration, Instant},
-};
+use futures_util::{StreamExt, TryStreamExt, stream};
+use tokio::{task::JoinSet, time::Instant};
 
 use self::{
-    buyer_plan::{Plan, shuffled, spread},
+    arrivals::{Arrival, GeneratorLag},
+    buyer_plan::{Plan, share_threads, shuffled, spread},
+    catalog::{Catalog, Demand},
+    client::Purchases,
     worker_pool::{START_DELAY, WorkerPool},
-    worker_process::Purchases,
 };
-use super::settings;
+use super::{load::Load, parse_product, product, settings};
 use crate::{FinalState, Harness, ScenarioError};
+use locklab_cli::LockOrder;
 use locklab_lab_report::RunEntry;
 use locklab_locks::{
     fault::Fault,
     wait::{RetryOptions, RetryPolicy},
 };
-use locklab_report::counted;
 use locklab_shop::{
-    mistake::Mistake, order::Order, outcome::Outcome, product::Product, strategy::StrategyId,
+    mistake::Mistake, order::Order, outcome::Outcome, product::Product, stock::STOCK_MAX,
+    strategy::StrategyId,
 };
 
 /// The maximum number of races to get a conclusive one.
 pub const RACES_MAX: u32 = 20;
+/// How many products are put on sale or audited at once.
+const PRODUCTS_AT_ONCE: usize = 4;
 
-/// A race for a product of its own.
+/// A load under one strategy.
 #[derive(Debug, Clone)]
 pub struct Race {
     pub scenario: &'static str,
     pub lock: StrategyId,
-    pub units: u64,
-    /// How many buyers there are. Each wants one unit.
-    pub buyers: u32,
-    /// How many processes the buyers are spread over.
-    pub processes: u32,
-    /// How long the work of each buyer takes.
-    pub work: Duration,
-    pub ttl: Duration,
+    pub load: Load,
     /// The retry options of the buyers.
     pub retry: RetryOptions,
     /// How every buyer misuses the lock.
@@ -51,22 +50,32 @@ pub struct Race {
 }
 
 impl Race {
+    pub fn new(scenario: &'static str, lock: StrategyId, policy: RetryPolicy, load: &Load) -> Self {
+        Self { scenario, lock, load: *load, retry: load.retry(policy), mistake: None }
+    }
+
     /// Whether there is a unit for every buyer, so that an oversell is impossible.
     pub fn has_stock_for_all(&self) -> bool {
-        u64::from(self.buyers) <= self.units
+        let load = &self.load;
+        load.stock.is_none_or(|units| !load.loops() && u64::from(load.clients()) <= units)
     }
 
     /// Whether a single FIFO queue serializes the buyers, regardless of the lock.
     pub fn is_fifo_queued(&self) -> bool {
         let has_line = self.lock.definition().has_lock() && self.retry.policy == RetryPolicy::Fifo;
-        has_line && self.processes <= 1
+        has_line && self.load.processes <= 1
     }
 
     /// Why buyers cannot contend in this race, so that no oversell proves nothing about the lock.
     /// `None` if they can.
     pub fn no_contention_reason(&self) -> Option<&'static str> {
-        if self.buyers < 2 {
+        if self.load.rate.is_none() && self.load.buyers < 2 {
             return Some("A single client has no contention. Raise --concurrency");
+        }
+        if self.load.threads == Some(1) {
+            return Some(
+                "On one thread, the clients take turns, so the lock is not tested. Raise --threads",
+            );
         }
         let reason = "With retry=fifo, the clients take turns, so the lock is not tested. Use another \
             --retry, or more --processes";
@@ -82,7 +91,7 @@ impl Race {
             && !definition.locks_units();
         let is_rejected = |it: &RunEntry| it.retries > 0 || it.outcome == Outcome::Conflict;
         // A purchase cannot see that it waits in a backend for one of another process.
-        let waits_unseen = self.processes > 1
+        let waits_unseen = self.load.processes > 1
             && self.lock.definition().has_waiters()
             && (!definition.has_redis_lock() || definition.locks_rows());
         let overlap = || {
@@ -96,40 +105,104 @@ impl Race {
 
     /// What a buyer orders in this race.
     pub fn order(&self, product: &Product) -> Order {
-        let delay = self.work;
-        let ttl = self.ttl;
-        let retry = self.retry.clone();
-        Order { delay, ttl, patience: retry, ..Order::of(self.lock, product.clone()) }
+        Order {
+            delay: self.load.work,
+            ttl: self.load.ttl,
+            patience: self.retry.clone(),
+            mistake: self.mistake,
+            is_order_given: self.load.order == LockOrder::Given,
+            ..Order::of(self.lock, product.clone())
+        }
     }
 
-    /// Runs the race once, with these faults in every purchase. Returns all purchases and the final
-    /// state. The order of the buyers and their random delays depend on `seed`.
+    /// Puts its products on sale.
+    pub async fn create_products(&self, harness: &Harness) -> Result<Vec<Product>, ScenarioError> {
+        let units = self.load.stock.unwrap_or(STOCK_MAX);
+        // In a Redis Cluster, the products of a cart need a common prefix before a colon.
+        let prefix = &product(self.scenario, self.lock)?;
+        let create = async |index| {
+            if self.load.cart == 1 {
+                return harness.create_product(self.scenario, self.lock, units).await;
+            }
+            let product = parse_product(&format!("{prefix}:{index:02}"))?;
+            harness.reset_stock(&product, units, self.lock).await?;
+            Ok(product)
+        };
+        let products = (0..self.load.products).map(&create);
+        stream::iter(products).buffered(PRODUCTS_AT_ONCE).try_collect().await
+    }
+
+    /// Prepares one run, with these faults in every purchase. The order of the buyers, their
+    /// products and their random delays depend on `seed`.
+    pub async fn open(
+        &self,
+        harness: &Harness,
+        seed: u64,
+        faults: &[Fault],
+    ) -> Result<Sale, ScenarioError> {
+        let Self { lock, load, .. } = *self;
+        let products = self.create_products(harness).await?;
+        // The live page of the server tells runs apart by their IDs.
+        let run_id =
+            harness.progress_handle.as_ref().and_then(|_| products[0].as_str().parse().ok());
+        let catalog = Catalog { products: products.clone(), demand: Demand::of(&load) };
+        let plan = |buyer| Plan {
+            catalog: (load.products > 1).then(|| catalog.clone()),
+            threads: load.threads,
+            faults: faults.to_vec(),
+            until: Some(load.duration),
+            ..Plan::new(buyer, Order { run_id: run_id.clone(), ..self.order(&products[0]) })
+        };
+        let plans = shuffled(load.buyers, seed, plan);
+        Ok(Sale { lock, load, products, plans, arrivals: arrivals::schedule(&load, seed) })
+    }
+
+    /// Runs the race once. Returns all purchases and the final state.
     pub async fn run(
         &self,
         harness: &Harness,
         seed: u64,
         faults: &[Fault],
     ) -> Result<(Purchases, FinalState), ScenarioError> {
-        let product = harness.create_product(self.scenario, self.lock, self.units).await?;
-        // The live page of the server tells runs apart by their IDs.
-        let run_id = harness.progress_handle.as_ref().and_then(|_| product.as_str().parse().ok());
-        let order =
-            || Order { mistake: self.mistake, run_id: run_id.clone(), ..self.order(&product) };
-        let plan = |buyer| Plan { faults: faults.to_vec(), ..Plan::new(buyer, order()) };
-        let plans = shuffled(self.buyers, seed, plan);
-        let purchases = run(harness, plans, self.processes).await?;
-        let final_state = FinalState::of(&harness.lab, &product, self.lock).await?;
-        Ok((purchases, final_state))
+        let sale = self.open(harness, seed, faults).await?;
+        let (purchases, _) = sale.run(harness, None).await?;
+        Ok((purchases, FinalState::worst(sale.final_states(harness).await?)))
     }
 }
 
-/// Describes the load for a title: "5 buyers", or "5 buyers in 2 processes".
-pub fn describe_clients(count: u32, processes: u32, [one, many]: [&str; 2]) -> String {
-    let all = counted(count.into(), one, many);
-    // Each process has at least one buyer.
-    match processes.min(count) {
-        0 | 1 => all,
-        several => format!("{all} in {several} processes"),
+/// One run of a race, whose products are on sale.
+pub struct Sale {
+    lock: StrategyId,
+    load: Load,
+    products: Vec<Product>,
+    plans: Vec<Plan>,
+    /// The clients, if there is a rate.
+    pub arrivals: Vec<Arrival>,
+}
+
+impl Sale {
+    /// Sends the clients, from these `workers` if they are running already.
+    pub async fn run(
+        &self,
+        harness: &Harness,
+        workers: Option<&mut WorkerPool>,
+    ) -> Result<(Purchases, Option<GeneratorLag>), ScenarioError> {
+        let Self { load, plans, arrivals, .. } = self;
+        if load.rate.is_some() {
+            let (purchases, lag) = arrivals::run(harness, load, &plans[0], arrivals).await?;
+            return Ok((purchases, Some(lag)));
+        }
+        let Some(workers) = workers else {
+            return Ok((run(harness, plans.clone(), load.processes).await?, None));
+        };
+        workers.assign(spread(plans.clone(), load.processes)).await?;
+        Ok((workers.race().await?, None))
+    }
+
+    /// The state of each product.
+    pub async fn final_states(&self, harness: &Harness) -> Result<Vec<FinalState>, ScenarioError> {
+        let audits = self.products.iter().map(|it| FinalState::of(&harness.lab, it, self.lock));
+        stream::iter(audits).buffered(PRODUCTS_AT_ONCE).try_collect().await
     }
 }
 
@@ -137,10 +210,11 @@ pub fn describe_clients(count: u32, processes: u32, [one, many]: [&str; 2]) -> S
 /// purchases, sorted by buyer.
 pub async fn run(
     harness: &Harness,
-    plans: Vec<Plan>,
+    mut plans: Vec<Plan>,
     processes: u32,
 ) -> Result<Purchases, ScenarioError> {
     let mut purchases = if processes <= 1 {
+        share_threads(&mut plans);
         let start = Instant::now() + START_DELAY;
         // Dropping the set aborts the buyers.
         let mut buyers = JoinSet::new();
@@ -148,7 +222,7 @@ pub async fn run(
             settings::note(plan.buyer, &plan.order);
             let shop = Arc::clone(harness.lab.shop());
             let metrics = Arc::clone(harness.lab.faults());
-            buyers.spawn(async move { worker_process::buy(&shop, &metrics, plan, start).await });
+            buyers.spawn(async move { client::buy(&shop, &metrics, plan, start).await });
         }
         let mut all = Purchases::default();
         while let Some(bought) = buyers.join_next().await {
@@ -163,19 +237,4 @@ pub async fn run(
     };
     purchases.entries.sort_by_key(|entry| (entry.buyer, entry.began_ns));
     Ok(purchases)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn title_describes_buyers_and_processes() {
-        let describe_clients =
-            |buyers, processes| describe_clients(buyers, processes, ["buyer", "buyers"]);
-        assert_eq!(describe_clients(1, 1), "1 buyer");
-        assert_eq!(describe_clients(1, 2), "1 buyer");
-        assert_eq!(describe_clients(8, 1), "8 buyers");
-        assert_eq!(describe_clients(8, 2), "8 buyers in 2 processes");
-    }
 }

@@ -1,12 +1,15 @@
 //! The plan of one buyer in a race (order, faults and timing), and the distribution of plans over
 //! processes.
 
+use std::sync::Arc;
+
 use rand::{RngExt, SeedableRng, rngs::SmallRng, seq::SliceRandom};
 use serde::{Deserialize, Serialize};
-use tokio::time::Duration;
+use tokio::{sync::Semaphore, time::Duration};
 
+use super::catalog::Catalog;
 use locklab_locks::fault::Fault;
-use locklab_shop::{order::Order, product::Product};
+use locklab_shop::order::Order;
 
 /// The plan of one buyer: what to do, and when.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -15,8 +18,13 @@ pub struct Plan {
     pub buyer: u32,
     /// What to buy, and how. Only the first purchase has the id of this order.
     pub order: Order,
-    /// If there are any, each purchase picks one of these at random, instead of the order's product.
-    pub products: Vec<Product>,
+    /// If there is one, each purchase picks its items from it, instead of buying the order's.
+    pub catalog: Option<Catalog>,
+    /// How many purchases of this buyer's process may run at once.
+    pub threads: Option<u32>,
+    /// A permit for each of them, which [`share_threads`] sets.
+    #[serde(skip)]
+    pub free_threads: Option<Arc<Semaphore>>,
     pub faults: Vec<Fault>,
     /// How long after the start the buyer begins.
     pub after: Duration,
@@ -29,11 +37,17 @@ pub struct Plan {
 impl Plan {
     /// A plan to buy once, at the start.
     pub fn new(buyer: u32, order: Order) -> Self {
-        let products = Vec::new();
-        let faults = Vec::new();
-        let after = Duration::ZERO;
-        let until = None;
-        Self { buyer, order, products, faults, after, until, leads: false }
+        Self {
+            buyer,
+            order,
+            catalog: None,
+            threads: None,
+            free_threads: None,
+            faults: Vec::new(),
+            after: Duration::ZERO,
+            until: None,
+            leads: false,
+        }
     }
 
     /// The longest time that the plan may take, apart from delays by others.
@@ -55,12 +69,21 @@ pub fn shuffled(buyers: u32, seed: u64, plan: impl Fn(u32) -> Plan) -> Vec<Plan>
     plans
 }
 
-/// Distributes plans evenly over processes. Processes without a plan are left out.
+/// Lets the plans of one process share its threads.
+pub fn share_threads(plans: &mut [Plan]) {
+    let threads = plans.first().and_then(|it| it.threads);
+    let threads = threads.map(|it| Arc::new(Semaphore::new(it as usize)));
+    plans.iter_mut().for_each(|it| it.free_threads.clone_from(&threads));
+}
+
+/// Distributes plans and their threads evenly over processes. Those without a plan are left out.
 pub fn spread(plans: Vec<Plan>, processes: u32) -> Vec<Vec<Plan>> {
     let mut assignments = vec![Vec::new(); processes.max(1) as usize];
-    let count = assignments.len();
+    let count = assignments.len().min(plans.len());
     for (index, plan) in plans.into_iter().enumerate() {
-        assignments[index % count].push(plan);
+        let process = index % count;
+        let share = |all: u32| all.saturating_sub(process as u32).div_ceil(count as u32);
+        assignments[process].push(Plan { threads: plan.threads.map(share), ..plan });
     }
     assignments.retain(|assignment| !assignment.is_empty());
     assignments
@@ -69,10 +92,11 @@ pub fn spread(plans: Vec<Plan>, processes: u32) -> Vec<Vec<Plan>> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use locklab_shop::strategy::StrategyId;
+    use locklab_shop::{product::Product, strategy::StrategyId};
 
     fn plan(buyer: u32) -> Plan {
-        Plan::new(buyer, Order::of(StrategyId::default(), Product::default()))
+        let order = Order::of(StrategyId::default(), Product::default());
+        Plan { threads: Some(7), ..Plan::new(buyer, order) }
     }
 
     #[test]
@@ -83,6 +107,7 @@ mod tests {
             .map(|assignment| assignment.iter().map(|plan| plan.buyer).collect())
             .collect();
         assert_eq!(buyers, [vec![0, 3], vec![1, 4], vec![2]]);
+        assert_eq!(Vec::from_iter(assignments.iter().flat_map(|it| it[0].threads)), [3, 2, 2]);
         assert_eq!(spread((0..2).map(plan).collect(), 9).len(), 2, "none has nothing to do");
     }
 }

@@ -16,7 +16,8 @@ use tokio::{
 
 use super::{
     buyer_plan::Plan,
-    worker_process::{Purchases, WorkerCommand, WorkerEvent},
+    client::Purchases,
+    worker_process::{WorkerCommand, WorkerEvent},
 };
 use crate::{AGAIN, Harness, ScenarioError, harness::settings};
 use locklab_shop::measure::{clock, proc};

@@ -7,36 +7,27 @@ use std::{
     thread,
 };
 
-use rand::RngExt;
 use serde::{Deserialize, Serialize};
 use tokio::{
     sync::mpsc,
     task::JoinSet,
-    time::{self, Duration, Instant},
+    time::{Duration, Instant},
 };
 use tokio_util::sync::CancellationToken;
 
-use crate::{ScenarioError, harness::race::buyer_plan::Plan};
+use super::{
+    buyer_plan::{Plan, share_threads},
+    client::{Purchases, buy},
+};
+use crate::ScenarioError;
 use locklab_cli::Config;
 use locklab_lab::Lab;
-use locklab_lab_report::RunEntry;
-use locklab_locks::{
-    error::BackendError,
-    fault::{FaultMetrics, Faults},
-    token::OwnerToken,
-};
+use locklab_locks::error::BackendError;
 use locklab_shop::{
-    bottleneck::Totals,
     measure::clock,
-    order::{Order, receipt::Receipt},
-    outcome::Outcome,
+    order::Order,
     shop::{Shop, leader::LeaderEvent},
-    time::TimeSpent,
 };
-
-/// The backoff after a failed purchase. An in-process lock or a server that is down may fail
-/// immediately, which would cause a busy loop.
-const RETRY_DELAY: Duration = Duration::from_millis(1);
 
 /// A message to a worker process.
 #[derive(Debug, Serialize, Deserialize)]
@@ -69,33 +60,6 @@ pub enum WorkerEvent {
     },
 }
 
-/// The purchases of one buyer, or of several.
-#[derive(Debug, Default, Serialize, Deserialize)]
-pub struct Purchases {
-    pub entries: Vec<RunEntry>,
-    /// How many of them found the lock held, or waited behind another purchase.
-    pub contended: usize,
-    /// Where the time of each went. In any order.
-    pub times: Vec<TimeSpent>,
-    pub totals: Totals,
-}
-
-impl Purchases {
-    pub fn push(&mut self, entry: RunEntry, order: &Order, receipt: &Receipt) {
-        self.entries.push(entry);
-        self.contended += usize::from(receipt.contended == Some(true));
-        self.times.push(receipt.time);
-        self.totals.record(order, receipt);
-    }
-
-    pub fn add(&mut self, other: Self) {
-        self.entries.extend(other.entries);
-        self.contended += other.contended;
-        self.times.extend(other.times);
-        self.totals.add(&other.totals, 1.0);
-    }
-}
-
 /// Runs plans until standard input closes.
 pub async fn run(config: &Config) -> Result<(), ScenarioError> {
     let lab = Lab::open(config).await?;
@@ -126,6 +90,7 @@ pub async fn run(config: &Config) -> Result<(), ScenarioError> {
         match command {
             WorkerCommand::Plans(assigned) => {
                 plans = assigned;
+                share_threads(&mut plans);
                 send_event(&WorkerEvent::Ready);
             }
             WorkerCommand::EndPauses => lab.faults().end_pauses(),
@@ -170,37 +135,4 @@ async fn lead(shop: &Shop, order: &Order) -> Result<(), BackendError> {
     let Some(manager) = shop.leader_lock(order.strategy) else { return Ok(()) };
     let send_event = |career| send_event(&WorkerEvent::Career { at_ns: clock::now_ns(), career });
     shop.lead(&manager, order, send_event).await
-}
-
-/// Runs the plan of a buyer, from `start` on.
-pub async fn buy(
-    shop: &Shop,
-    metrics: &Arc<FaultMetrics>,
-    plan: Plan,
-    start: Instant,
-) -> Purchases {
-    let Plan { buyer, mut order, products, faults, after, until, .. } = plan;
-    let deadline = start + until.unwrap_or_default();
-    let mut purchases = Purchases::default();
-    time::sleep_until(start + after).await;
-    let mut rng = order.patience.rng();
-    loop {
-        let index = rng.random_range(0..products.len().max(1));
-        if let Some(product) = products.get(index) {
-            order.items[0].product = product.clone();
-        }
-        order.faults = Faults::new(faults.clone(), Arc::clone(metrics));
-        let began_ns = clock::now_ns();
-        let receipt = shop.purchase(&order).await;
-        let entry = RunEntry::new(buyer, &order, &receipt, began_ns, clock::now_ns());
-        purchases.push(entry, &order, &receipt);
-        if Instant::now() >= deadline || receipt.outcome == Outcome::SoldOut {
-            return purchases;
-        }
-        if receipt.outcome != Outcome::Sold {
-            time::sleep(RETRY_DELAY).await;
-        }
-        order.id = OwnerToken::random();
-        order.patience.seed = order.patience.seed.wrapping_add(1);
-    }
 }
