@@ -279,9 +279,11 @@ async fn capacity() {
     let (line, documented) = (block("```sh\n"), block("```text\n"));
     assert!(read("README.md").contains(line), "the README has another command");
     let binary = std::env::var(WRITE).ok();
-    let short = if binary.is_some() { "" } else { "--runs=1 --duration=200ms" };
-    let command =
-        format!("$ {} {short}", line.replace('\\', "").replace("--html=capacity.html", ""));
+    let mut command = format!("$ {}", line.replace('\\', "").replace("--html=sale.html", ""));
+    if binary.is_none() {
+        command =
+            command.replace("--duration=10s --stock=500", "--duration=200ms --stock=20 --runs=1");
+    }
     let image = Some("images/capacity.svg".to_owned());
     let example = Example { command, printed: String::new(), image };
     let printed = run_with_image(&example, binary.as_deref()).await;
@@ -290,7 +292,7 @@ async fn capacity() {
         let page = page.replace(&format!("```text\n{documented}"), &format!("```text\n{results}"));
         return fs::write(format!("{DOCS}/capacity.md"), page).unwrap();
     }
-    for heading in ["  Capacity (", "  Results at each value", "  strategy "] {
+    for heading in ["  The sale. ", "  Results at each value", "  strategy "] {
         assert!(documented.contains(heading) && results.contains(heading), "{heading}\n{results}");
     }
 }
