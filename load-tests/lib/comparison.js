@@ -3,7 +3,7 @@
 import { sleep } from 'k6';
 
 import { factsOf, statistic } from './facts.js';
-import { serverSummary } from './results.js';
+import { failuresOf, serverSummary } from './results.js';
 import { cellOf, ms, percent } from './text.js';
 
 // Each candidate in its turn gets purchases at the same rate, in herds. Arrivals that are spread evenly would
@@ -73,6 +73,18 @@ export const column = {
 };
 
 /**
+ * @param {object[]} rows
+ * @param {string} tag
+ * @returns {string[]} A line for each row in which purchases failed, to precede the table.
+ */
+function failureLines(rows, tag) {
+  return rows.flatMap((row) => {
+    const failure = failuresOf(row);
+    return failure ? [`Failed with ${tag}=${row[tag]}: ${failure.failed} (${failure.reasons})`] : [];
+  });
+}
+
+/**
  * The summary of a run that compares: a row for each value of a tag, under some of `column`.
  * `row(facts, value)` may add facts of the script's own. `passed`, `failed` and `winner` get the rows.
  */
@@ -90,6 +102,7 @@ export function summaryOfMany(data, {
       header: [tag, ...columns.map(([title]) => title)],
       rows: rows.map((it) => [it[tag], ...columns.map(([, cell]) => cell(it))]),
     },
+    failures: failureLines(rows, tag),
     ...rest,
     passed: passed && (() => passed(rows)),
     failed: failed && ((reasons) => failed(reasons, rows)),

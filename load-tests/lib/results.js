@@ -137,14 +137,13 @@ function findingNotes(bottleneck) {
 }
 
 /**
- * @param {Record<string, number>} failures
- * @param {number} purchases
- * @returns {Array[]} The first row of a summary, if any purchase failed.
+ * @param {{failures: Record<string, number>, purchases: number}} facts
+ * @returns {?{failed: number, reasons: string}} Null if no purchase failed.
  */
-function failureLines(failures, purchases) {
+export function failuresOf({ failures, purchases }) {
   const failed = Object.values(failures).reduce((sum, count) => sum + count, 0);
   const reasons = Object.entries(failures).map(([reason, count]) => `${reason} ${count}`);
-  return failed === 0 ? [] : [['failed', failed, `${percent(failed / purchases)}: ${reasons.join(', ')}`]];
+  return failed === 0 ? null : { failed, reasons: `${percent(failed / purchases)}: ${reasons.join(', ')}` };
 }
 
 /**
@@ -283,8 +282,9 @@ function lines({ purchases, outcomes, failures, ledger, latency_ms: latency, ...
   if (purchases === 0) return [];
   const { sold, sold_out, busy, ...others } = outcomes;
   const named = Object.entries(others).filter(([, n]) => n > 0).map(([it, n]) => `${it} ${n}`);
+  const failure = failuresOf({ failures, purchases });
   return [
-    ...failureLines(failures, purchases),
+    ...(failure ? [['failed', failure.failed, failure.reasons]] : []),
     ['purchases', purchases, `in ${(durationMs / 1000).toFixed(1)} s`],
     ['sold', sold],
     ['sold_out', sold_out],

@@ -17,12 +17,12 @@ const SUMMARY_JUNIT = text('SUMMARY_JUNIT');
  * What `handleSummary` returns. A script gives its `experiment` in words, the `url` that it tested, `facts` for
  * programs, and for people a `table` ({ header, rows }) and `notes`. Thresholds are null if k6 was told not to judge.
  * Optional: `passed`, `failed`, `inconclusive`, `untested`, `abortCause`, `isLoad` and `bottleneck` for `verdictOf`;
- * `winner()`, for a comparison that passed; `arrivals`; the `checks` to list; and `server`, the members of the
+ * `winner()`, for a comparison that passed; `arrivals`; the lines on `failures`; the `checks` to list; and `server`, the members of the
  * report that only a Locklab server has.
  */
 export function summary(data, {
   experiment, url, facts, table, notes = [], measured = facts.purchases > 0, checks = checksOf(data.root_group),
-  passed, failed, inconclusive, untested, abortCause, isLoad, bottleneck, winner, arrivals, server,
+  passed, failed, inconclusive, untested, abortCause, isLoad, bottleneck, winner, arrivals, server, failures = [],
 }) {
   const judged = thresholdsOf(data.metrics);
   const thresholds = judged.length > 0 ? judged : null;
@@ -57,7 +57,7 @@ export function summary(data, {
   };
   const shown = {
     report,
-    headlines: [verdict, ...(best ? [best.text] : [])],
+    headlines: [verdict, ...(best ? [best.text] : []), ...failures],
     table: measured ? table : null,
     named: namedRows(checks, data.metrics, addedMetrics(data.metrics)),
     notes: [...notes, ...missingStats(data.options), ...ignoredNotes()],

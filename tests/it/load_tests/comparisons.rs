@@ -49,6 +49,8 @@ async fn comparisons_name_a_correct_winner_and_link_to_their_products() {
     let policies = policies.assert_verdict("PASS: `notify` served the most purchases");
     // `fifo` serves as many, but is not ranked.
     let policies = policies.assert_output("ahead of `none` (");
+    let policies =
+        policies.assert_output("\nFailed with retry=none: ").assert_output("%: lock_busy ");
     assert_eq!(policies.report["winner"], "notify");
     assert_eq!(policies.column("retry"), ["none", "notify", "fifo"]);
     let fairness = policies.column("fairness");
