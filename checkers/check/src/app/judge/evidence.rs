@@ -7,11 +7,20 @@ use serde::{Deserialize, Serialize};
 use crate::app::{
     judge::{
         outcome::{Outcome, Run},
-        sql_locks::SqlTrialRuns,
         window::Window,
     },
     model::{history::Event, verdict::Verdict},
 };
+
+/// The runs in which a rival was denied an SQL lock.
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct SqlTrialRuns {
+    pub statement: String,
+    /// `None` if the trial could not run, or did not end.
+    pub run: Option<Run>,
+    /// Only a fault is replayed.
+    pub replay: Option<Run>,
+}
 
 /// A schedule, with the replays that were made because it looked wrong.
 #[derive(Clone, Serialize, Deserialize)]

@@ -26,7 +26,7 @@ use crate::{
             harm::Harm,
             outcome::{Outcome, Run, UnhandledError},
             references::{Reference, References},
-            side_effects,
+            repeated_effects,
             tolerances::{Comparison, Excuse, Reruns, TOLERANCES},
             writes,
         },
@@ -72,7 +72,7 @@ pub(crate) fn judge(
     add_ambiguity(&mut judgement, run, baseline);
     let is_race = experiment == Experiment::Interleave && !run.plan.pauses.is_empty();
     if is_race && !judgement.harms.iter().any(|harm| harm.verdict.subsumes(Verdict::Duplicate)) {
-        judgement.harms.extend(side_effects::repeated(run, baseline));
+        judgement.harms.extend(repeated_effects::find(run, baseline));
         judgement.harms.sort_by_key(|harm| harm.verdict);
     }
     judgement

@@ -10,12 +10,9 @@ use serde_json::Value;
 
 use crate::{
     app::{
-        judge::{
-            comparison::{
-                pattern::Sample,
-                record::{Record, Source},
-            },
-            side_effects::SideEffect,
+        judge::comparison::{
+            pattern::Sample,
+            record::{Record, Source},
         },
         model::{
             clock::Clock,
@@ -24,11 +21,22 @@ use crate::{
             ids::Role,
             rpc::InternalError,
             statement::reply::Conflict,
-            step::Step,
+            step::{Step, StepIndex},
         },
     },
     engine::redis_command::KeyId,
 };
+
+/// A notification, a message, an increment or a script, whose consequences Locklab cannot see.
+#[derive(Debug, Clone)]
+pub(crate) struct SideEffect {
+    /// The command and the pattern of its key, such as `PUBLISH orders:*`.
+    pub name: String,
+    pub step: StepIndex,
+    pub values: Vec<String>,
+    /// Whether it may be meant for a worker, whose jobs are then judged instead.
+    pub may_enqueue: bool,
+}
 
 /// A failure that the application did not handle.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, strum::Display)]

@@ -10,8 +10,6 @@
 
 use std::collections::BTreeSet;
 
-use serde::{Deserialize, Serialize};
-
 use crate::app::{
     judge::{
         baseline::Baseline,
@@ -47,16 +45,6 @@ pub(crate) struct SqlTrial {
     pub denial: SqlDenial,
     /// The text of the acquire.
     pub statement: String,
-}
-
-/// The evidence of one trial.
-#[derive(Clone, Serialize, Deserialize)]
-pub(crate) struct SqlTrialRuns {
-    pub statement: String,
-    /// `None` if the trial could not run, or did not end.
-    pub run: Option<Run>,
-    /// Only a fault is replayed.
-    pub replay: Option<Run>,
 }
 
 /// What the rival did when it was denied the lock.

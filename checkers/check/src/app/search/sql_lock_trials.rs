@@ -9,7 +9,8 @@ use crate::{
     app::{
         judge::{
             baseline::Baseline,
-            sql_locks::{self, Reaction, SqlTrial, SqlTrialRuns},
+            evidence::SqlTrialRuns,
+            sql_locks::{self, Reaction, SqlTrial},
         },
         model::lock_watch::LockConditions,
         run::{actors::Conditions, runner::Runner},
