@@ -195,13 +195,14 @@ impl Queue {
     ) -> Result<StoredResult, Failure> {
         let failed = failed_at(Step::Enqueue);
         let item = &order.items[0];
-        let counted = self.mean_work.join(&item.product, order.delay.min(TIME_MAX));
-        let mean_work = counted.mean_ahead;
-        let is_full = |length| self.tickets.is_full(length, mean_work, order.patience.wait);
+        let is_full =
+            |length, mean_work| self.tickets.is_full(length, mean_work, order.patience.wait);
         let reservation =
             self.full_queues.reserve(&item.product, is_full).map_err(Failure::QueueFull)?;
         let key = key(order, stock).await?;
         recorder.learn(0, &key.generation);
+        let counted = self.mean_work.join(&key.generation, order.delay.min(TIME_MAX));
+        let mean_work = counted.mean_ahead;
         order.faults.inject(Step::Enqueue).await.map_err(&failed)?;
         let started = Instant::now();
         let deadline = started + order.patience.wait;
@@ -219,7 +220,7 @@ impl Queue {
                 Err(failure) => {
                     drop(reservation);
                     if let Failure::QueueFull(length) = failure {
-                        self.full_queues.rejected(&item.product, length);
+                        self.full_queues.rejected(&item.product, length, mean_work);
                     }
                     // The tickets in the queue may be from servers that have died. This server remains
                     // a candidate for a while, so that the queue is drained.

@@ -18,18 +18,20 @@ pub(super) struct FullQueues(Mutex<HashMap<Product, Length>>);
 
 struct Length {
     tickets: u64,
+    mean_work: Duration,
     expires_at: Instant,
 }
 
 impl FullQueues {
     /// Records the length at which Redis has rejected a ticket.
-    pub(super) fn rejected(&self, product: &Product, tickets: u64) {
+    pub(super) fn rejected(&self, product: &Product, tickets: u64, mean_work: Duration) {
         let now = Instant::now();
         let mut lengths = self.0.lock();
         if lengths.len() == lengths.capacity() {
             lengths.retain(|_, length| now < length.expires_at);
         }
-        lengths.insert(product.clone(), Length { tickets, expires_at: now + LENGTH_TTL });
+        lengths
+            .insert(product.clone(), Length { tickets, mean_work, expires_at: now + LENGTH_TTL });
     }
 
     /// Counts a ticket until the guard is dropped.
@@ -39,11 +41,11 @@ impl FullQueues {
     pub(super) fn reserve<'a>(
         &'a self,
         product: &'a Product,
-        is_full: impl FnOnce(u64) -> bool,
+        is_full: impl FnOnce(u64, Duration) -> bool,
     ) -> Result<Reservation<'a>, u64> {
         let mut lengths = self.0.lock();
         if let Some(length) = lengths.get_mut(product).filter(|it| Instant::now() < it.expires_at) {
-            if is_full(length.tickets) {
+            if is_full(length.tickets, length.mean_work) {
                 return Err(length.tickets);
             }
             length.tickets += 1;
@@ -75,9 +77,9 @@ mod tests {
     async fn full_queue_admits_one_ticket_for_each_that_leaves() {
         let queues = FullQueues::default();
         let product = Product::default();
-        let reserve = || queues.reserve(&product, |length| length >= 2);
+        let reserve = || queues.reserve(&product, |length, _| length >= 2);
         let waiting = reserve().unwrap();
-        queues.rejected(&product, 2);
+        queues.rejected(&product, 2, Duration::ZERO);
         assert_eq!(reserve().err(), Some(2));
         drop(waiting);
         let _next = reserve().unwrap();

@@ -6,27 +6,28 @@ use std::collections::{HashMap, hash_map::Entry};
 use parking_lot::Mutex;
 use tokio::time::Duration;
 
-use crate::product::Product;
+use crate::stock::ledger::Generation;
 
-/// For each product, the number of orders in flight and the sum of their work.
+/// For each generation of a product, the number of orders in flight and the sum of their work. The
+/// tickets from before a reset are skipped without any work.
 #[derive(Default)]
-pub(super) struct MeanWork(Mutex<HashMap<Product, (u32, Duration)>>);
+pub(super) struct MeanWork(Mutex<HashMap<String, (u32, Duration)>>);
 
 impl MeanWork {
     /// Counts an order until the guard is dropped.
-    pub(super) fn join<'a>(&'a self, product: &'a Product, work: Duration) -> Counted<'a> {
-        let mut products = self.0.lock();
-        let (orders, sum) = products.entry(product.clone()).or_default();
+    pub(super) fn join<'a>(&'a self, generation: &'a Generation, work: Duration) -> Counted<'a> {
+        let mut generations = self.0.lock();
+        let (orders, sum) = generations.entry(generation.0.clone()).or_default();
         let mean_ahead = sum.checked_div(*orders).unwrap_or_default();
         *orders += 1;
         *sum += work;
-        Counted { all: self, product, work, mean_ahead }
+        Counted { all: self, generation, work, mean_ahead }
     }
 }
 
 pub(super) struct Counted<'a> {
     all: &'a MeanWork,
-    product: &'a Product,
+    generation: &'a Generation,
     work: Duration,
     /// The mean work of the orders that were there before this one. Zero if there were none.
     pub(super) mean_ahead: Duration,
@@ -34,7 +35,7 @@ pub(super) struct Counted<'a> {
 
 impl Drop for Counted<'_> {
     fn drop(&mut self) {
-        if let Entry::Occupied(mut entry) = self.all.0.lock().entry(self.product.clone()) {
+        if let Entry::Occupied(mut entry) = self.all.0.lock().entry(self.generation.0.clone()) {
             let (orders, sum) = entry.get_mut();
             *orders -= 1;
             *sum -= self.work;
