@@ -38,7 +38,16 @@ async fn commands(command: Command) -> (i32, Value) {
 #[cfg(feature = "slow-tests")]
 async fn guarantees_hold_under_faults() {
     let _cpu = reserve(Share::Core).await;
-    let locks = ["atomic", "optimistic", "postgres-row", "mysql-atomic", "safe-mysql"];
+    let locks = [
+        "atomic",
+        "optimistic",
+        "postgres-row",
+        "mysql-atomic",
+        "safe-mysql",
+        "postgres-skip-locked",
+        "mysql-skip-locked",
+        "postgres-serializable",
+    ];
     let mut nemesis = command(&["nemesis", "--json", "--duration=1ms", "--seed=1", "--rate=60"]);
     nemesis.args(["--lock", &locks.join(","), "--fault=locklabs-kill,postgres-sessions"]);
     let report = expect_report(nemesis).await;

@@ -86,6 +86,40 @@ async fn a_claimed_last_unit_is_not_sold_out() {
 }
 
 #[tokio::test]
+async fn a_client_that_leaves_while_it_waits_for_the_last_unit_leaks_nothing() {
+    on_both(async |database, server, lock| {
+        server.reset_for(lock, "p", 1).await;
+        let holder = server.hold(&format!("{}&fault=crash@write", buy(lock)), "work").await;
+        server.disconnect_after(&buy(lock), until_one_waits(database)).await;
+        let left =
+            format!(r#"locklab_purchase_failures_total{{lock="{lock}",reason="disconnected"}}"#);
+        until("the server notices", async || server.metric(&left).await == 1.0).await;
+        holder.resume().await.with_status(500);
+        server.post(&buy(lock)).await.assert_outcome("sold");
+        assert_sold(&server.audit_for(lock, "p").await, 1);
+    })
+    .await;
+}
+
+/// Two purchases sell the same unit, which is a lost update. Stock is left, so it is no oversell.
+#[tokio::test]
+async fn a_unit_that_is_sold_twice_is_an_oversell_only_beyond_the_stock() {
+    on_both(async |_, server, lock| {
+        let metric = format!(r#"locklab_units_oversold_total{{lock="{lock}"}}"#);
+        for (stock, oversold) in [(100, 0), (1, 1)] {
+            server.reset_for(lock, "p", stock).await;
+            let unlocked = format!("{}&fault=skip@lock-row", buy(lock));
+            let late = server.hold(&unlocked, "work").await;
+            server.post(&unlocked).await.assert_outcome("sold");
+            late.resume().await.assert_outcome("sold");
+            assert_eq!(server.audit_for(lock, "p").await["oversold"], oversold, "{lock}");
+            assert_eq!(server.metric(&metric).await, f64::from(oversold), "{lock}");
+        }
+    })
+    .await;
+}
+
+#[tokio::test]
 async fn a_huge_stock_has_a_bounded_pool() {
     on_both(async |database, server, lock| {
         server.reset_for(lock, "p", 1_000_000_000).await;
@@ -132,13 +166,28 @@ async fn a_holder_from_before_a_reset_sells_nothing() {
     .await;
 }
 
+/// It holds no lock, so the reset does not wait for it.
+#[tokio::test]
+async fn a_serializable_sale_from_before_a_reset_sells_nothing() {
+    let (redis, [postgres, _]) = tokio::join!(Redis::start(), Database::both_shared());
+    let server = locklab(&redis, &postgres, postgres.url());
+    let lock = "postgres-serializable";
+    server.wait_until_available(lock).await;
+    server.reset_for(lock, "p", 5).await;
+    let early = server.hold(&format!("/purchase?product=p&lock={lock}"), "work").await;
+    server.reset_for(lock, "p", 2).await;
+    early.resume().await.assert_outcome("conflict");
+    assert_sold(&server.audit_for(lock, "p").await, 0);
+}
+
 /// An earlier version resets the product's row, and knows nothing of its units.
 #[tokio::test]
 async fn units_that_a_reset_left_behind_are_not_sold() {
     on_both(async |database, server, lock| {
         server.reset_for(lock, "p", 5).await;
         server.post(&buy(lock)).await.assert_outcome("sold");
-        let reset = "DELETE FROM locklab_orders; UPDATE locklab_products \
+        // The order stands for one that was committed just after that reset.
+        let reset = "UPDATE locklab_products \
                      SET generation = 'new', initial = 1, stock = 1, sold = 0, bar = NULL";
         database.run(reset).await;
         assert_eq!(server.audit_for(lock, "p").await["stock"], 1);

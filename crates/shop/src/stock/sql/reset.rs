@@ -104,7 +104,8 @@ impl SqlStock {
         let mut transaction = Transaction::deferred(session, RESET_WAIT);
         // Locks the product's row first, as every sale does, so that the two cannot deadlock.
         let row = transaction.read_any(product, ReadMode::ForUpdate).await?;
-        if row.is_some_and(|row| row.is_in_units()) {
+        // Without the right to delete them, the units stay until the next refill.
+        if row.is_some_and(|row| row.is_in_units()) && self.client.refused_migration().is_none() {
             // Waits for the purchases that hold units, so that their orders are deleted too.
             transaction.delete_units(product).await?;
         }

@@ -153,6 +153,9 @@ impl Transaction {
         };
         if !row.is_in_units() {
             self.delete_units(product).await?;
+            // A reset that left those units behind did not wait for their holders' orders either.
+            let stale = "DELETE FROM locklab_orders WHERE product = ? AND sold > ?";
+            self.change(Op::Write, stale, &[product.as_str().into(), row.sold.into()]).await?;
         } else if row.sold != claim.issued {
             return Ok(false);
         }
@@ -232,6 +235,10 @@ impl Transaction {
             sale.found -= resold;
             let sql = "UPDATE locklab_products SET sold = ? WHERE product = ?";
             self.change(Op::Write, sql, &[sale.sold.into(), name]).await?;
+            // `sold` also counts the units in the pool, and those keep this from being an oversell.
+            let count = "SELECT COUNT(*) FROM locklab_units WHERE product = ?";
+            let pool: Vec<(i64,)> = self.batch(Op::Read, count, &[name]).await?;
+            sale.initial += pool.first().map_or(0, |(units,)| units - unsold.len() as i64);
         }
         Ok(sale)
     }
