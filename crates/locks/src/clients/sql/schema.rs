@@ -59,6 +59,12 @@ const MYSQL_SCHEMA_QUERY: &str = "SELECT CAST(t.table_name AS CHAR), \
             FROM information_schema.table_constraints c WHERE c.constraint_schema = DATABASE() \
                 AND c.constraint_type = 'CHECK' AND c.enforced = 'YES') */";
 
+/// Whether a refused migration is to be tried again.
+pub(super) fn is_migration_due(settings: &Settings) -> bool {
+    let refusal = settings.refused_migration.read();
+    refusal.as_ref().is_some_and(|(at, _)| at.elapsed() >= MIGRATION_RETRY)
+}
+
 impl Tables {
     /// Checks that all tables exist, have the right definition, and are writable. Creates what is
     /// missing. A user who may not create or use the tables of later files keeps those of the first.
@@ -72,7 +78,7 @@ impl Tables {
         timeout: Duration,
     ) -> Result<(), ServerStatus> {
         let recent = settings.refused_migration.read().clone();
-        let refusal = match recent.filter(|(at, _)| at.elapsed() < MIGRATION_RETRY) {
+        let refusal = match recent.filter(|_| !is_migration_due(settings)) {
             Some(refusal) => refusal,
             None => match self.check_all(connection, settings, timeout).await {
                 Err(ServerStatus::Refusing(reason))

@@ -13,6 +13,7 @@ use super::{
     pool::Pool,
     pooler_check,
     probe::{Connection, step_timeout, within},
+    schema,
     session_settings::{Settings, unsupported_version},
     single_writer,
 };
@@ -64,7 +65,9 @@ impl Supervisor {
 
     async fn check_server(&mut self) -> Result<Connection, ServerStatus> {
         let on_timeout = |_| ServerStatus::Away("request timed out".into());
-        let mut existing = self.connection.take();
+        // In MySQL, only a new session has the privileges that were granted meanwhile.
+        let is_outdated = schema::is_migration_due(&self.settings);
+        let mut existing = self.connection.take().filter(|_| !is_outdated);
         if let Some(connection) = &mut existing {
             let started = Instant::now();
             let pong =
