@@ -44,7 +44,8 @@ use locklab_locks::{
 /// A strategy that sells from one row per unit.
 pub struct SkipLocked {
     client: Arc<SqlClient>,
-    /// Keeps those who wait for a refill, or for the last units, from taking the whole pool.
+    /// Lets one purchase per product wait for a refill, or for the last units. The holders of those
+    /// units have connections too, so more waiters could take the whole pool.
     admission: Admission,
 }
 
@@ -85,7 +86,7 @@ impl SkipLocked {
     /// Sells from the unit rows of this database.
     #[must_use]
     pub fn new(client: Arc<SqlClient>) -> Self {
-        Self { admission: Admission::new(client.pool_size()), client }
+        Self { admission: Admission::with_further(0), client }
     }
 
     async fn purchase(
