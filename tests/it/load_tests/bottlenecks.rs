@@ -85,7 +85,7 @@ async fn k6_compare_and_the_pages_give_the_same_findings() {
     assert_eq!(run.report["others"], json!([{ "cause": "lock", "change": { "lock": "atomic" } }]));
 
     let flags = "compare --lock=safe --retry=none --rate=130 --duration=100ms --work=3s --ttl=60s \
-                 --wait=10s --runs=1 --json";
+                 --runs=1 --json";
     let compared = read(&output(command(&Vec::from_iter(flags.split_whitespace()))).await).1;
     let tables = list(list(&compared, "parts").last().unwrap(), "tables");
     let compared = tables.iter().find(|table| table["id"] == "bottlenecks").unwrap().to_string();

@@ -98,7 +98,9 @@ impl Server {
         let is_last = |it: &String| it.is_empty() || it.starts_with("try ");
         let rest = Vec::from_iter(iter::repeat_with(line).take_while(|it| !is_last(it)));
         let passwords = rest.iter().find_map(|it| it.strip_prefix("passwords "));
-        let backends = passwords.map_or(rest[0].clone(), |it| fs::read_to_string(it).unwrap());
+        let in_own_mounts = |path| fs::read_to_string(format!("/proc/{}/root{path}", child.id()));
+        let read = |path| fs::read_to_string(path).or_else(|_| in_own_mounts(path)).unwrap();
+        let backends = passwords.map_or(rest[0].clone(), read);
         let redis = backends.split_whitespace().nth(1).unwrap().to_owned();
         // Longer than any lock wait.
         let client = Client::builder().timeout(Duration::from_secs(90)).redirect(Policy::none());

@@ -46,7 +46,9 @@ pub async fn exercise_strategy(server: &Server, strategy: &Definition) {
     }
     // Outlasts its lease, or has it renewed; another purchase gives up meanwhile.
     let renewed = if strategy.extends_leases { "&extensions=3" } else { "" };
-    let late = format!("{buy}&delay=400ms&ttl=300ms{renewed}");
+    // A queue rejects at once an order that the known work ahead of it would delay for too long.
+    let slow = if name == "queue" { "fault=pause:400ms@work" } else { "delay=400ms" };
+    let late = format!("{buy}&{slow}&ttl=300ms{renewed}");
     let short_wait = format!("/purchase?product={name}&lock={name}&retry=notify&wait=20ms");
     let (late, short_wait) = tokio::join!(server.post(&late), server.post(&short_wait));
     [late, short_wait].iter().for_each(assert_ok);
