@@ -44,9 +44,11 @@ use locklab_locks::{
 /// A strategy that sells from one row per unit.
 pub struct SkipLocked {
     client: Arc<SqlClient>,
-    /// Lets one purchase per product wait for a refill, or for the last units. The holders of those
-    /// units have connections too, so more waiters could take the whole pool.
-    admission: Admission,
+    /// Keeps those who wait for a refill from taking the whole pool.
+    refills: Admission,
+    /// Lets one purchase per product wait for the last units. The holders of those units have
+    /// connections too, so more waiters could take the whole pool.
+    last_units: Admission,
 }
 
 /// How an attempt to claim the units of all items has ended.
@@ -86,7 +88,8 @@ impl SkipLocked {
     /// Sells from the unit rows of this database.
     #[must_use]
     pub fn new(client: Arc<SqlClient>) -> Self {
-        Self { admission: Admission::with_further(0), client }
+        let refills = Admission::new(client.pool_size());
+        Self { refills, last_units: Admission::with_further(0), client }
     }
 
     async fn purchase(
@@ -189,7 +192,8 @@ impl SkipLocked {
                 awaited.push(item);
             }
             if permit.is_none() {
-                permit = self.admit(order, ordered, until).await?;
+                let admission = if claim.reserve > 0 { &self.refills } else { &self.last_units };
+                permit = self.admit(admission, order, ordered, until).await?;
             }
             if claim.reserve > 0 {
                 let transaction = Transaction::deferred_until(&self.client, until).await?;
@@ -202,6 +206,7 @@ impl SkipLocked {
     /// Waits for the right to a connection on which to wait for the rows of an item.
     async fn admit(
         &self,
+        admission: &Admission,
         order: &Order,
         item: &Item,
         until: Instant,
@@ -209,7 +214,7 @@ impl SkipLocked {
         if !self.client.has_waiter_limit() {
             return Ok(None);
         }
-        let permit = self.admission.admit(vec![item.product.clone()], until, &order.patience.gone);
+        let permit = admission.admit(vec![item.product.clone()], until, &order.patience.gone);
         permit.await.map(Some).ok_or_else(|| queue_timeout::in_product_queue(self.client.name()))
     }
 
