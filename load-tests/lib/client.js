@@ -190,11 +190,12 @@ function bodyOf(order, product) {
 /** What `purchase` returns, of a response. */
 export function receiptOf(response, key) {
   markUsed(response);
-  const receipt = response.status === 200 ? decided(response) : refusal(response);
+  const { status } = response;
+  const receipt = status === 200 ? decided(response) : refusal(response);
   if (key && receipt.outcome === 'sold') receipt.order_id = response.json('order_id');
   if (key && isUnknownProduct(response)) {
     receipt.is_product_lost = true;
-  } else if (response.status >= 400 && response.status < 500 && !TRANSIENT.includes(response.status)) {
+  } else if (status >= 400 && status < 500 && !TRANSIENT.includes(status)) {
     required(response); // every other purchase would be refused for the same reason
   }
   receipt.latency_ms = response.timings.duration;
@@ -273,13 +274,11 @@ function problemOf(response) {
   }
 }
 
-/** One by one: k6 then builds no object from the whole body, which costs more. */
+/** One selector for all members: that costs k6 less than one for each, or an object from the whole body. */
+const RECEIPT = '{outcome,reason,retries,contended,wait_ms,hold_ms,duration_ms,ttl_violated,degraded}';
+
 function decided(response) {
-  const receipt = {};
-  ['outcome', 'retries', 'contended', 'wait_ms', 'hold_ms', 'duration_ms', 'ttl_violated', 'degraded'].forEach((member) => {
-    receipt[member] = response.json(member);
-  });
-  if (!receipt.outcome?.startsWith?.('sold')) receipt.reason = response.json('reason');
+  const receipt = { ...response.json(RECEIPT) };
   if (typeof receipt.outcome !== 'string') {
     throw new Error('POST /purchase returned 200 without an outcome. Is a proxy responding instead of ' +
       `Locklab? Body: ${String(response.body).slice(0, 100)}`);

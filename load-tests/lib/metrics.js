@@ -117,23 +117,27 @@ export function isDecided(outcome) {
 }
 
 /** Counts a purchase, unless k6 broke it off. What only decided ones have is counted for those only. */
-export function countPurchase({ tags }, receipt) {
+export function countPurchase(order, receipt) {
+  const { tags } = order;
   const { outcome } = receipt;
   if (outcome === null) return;
   const decided = isDecided(outcome);
+  // Each sample costs k6 CPU time, and one 0 is enough for Prometheus to have the series.
+  if (!order.isCounted) [retries, ttlViolations].forEach((counter) => counter.add(0, tags));
+  order.isCounted = true;
   purchases.add(1, { ...tags, outcome });
   if (outcome !== 'sold' && outcome !== 'sold_out') {
     failures.add(1, { ...tags, reason: REASONS.includes(receipt.reason) ? receipt.reason : 'unknown' });
   }
-  if (receipt.retries !== undefined) retries.add(receipt.retries, tags);
+  if (receipt.retries > 0) retries.add(receipt.retries, tags);
   if (decided) {
     // The server omits this for strategies under which no purchase waits.
     if (typeof receipt.contended === 'boolean') contention.add(receipt.contended, tags);
     wait.add(receipt.wait_ms, tags);
     latency.add(receipt.latency_ms, tags);
-    ttlViolations.add(receipt.ttl_violated ? 1 : 0, tags);
+    if (receipt.ttl_violated) ttlViolations.add(1, tags);
   }
-  check(outcome, { 'purchase was decided': () => decided }, tags);
+  check(outcome, { 'purchase was decided': decided }, tags);
 }
 
 /** Counts what the ledger says of a product. Evidence against it is shown if it `mustBeExact`. */
