@@ -92,7 +92,7 @@ impl Run<'_> {
             Cause::ExpiredLeases => self.longer_ttl(),
             Cause::Deadlocks => self.sorted(),
             Cause::ShortWait => self.patience(),
-            Cause::RetryDelay | Cause::WastedAttempts => Change::default().with("retry", "notify"),
+            Cause::RetryDelay | Cause::WastedAttempts => self.notified(),
             Cause::Conflicts if self.is_retrying_enough() => self.quick_retries(),
             Cause::Lock | Cause::Conflicts => return self.atomic(),
             Cause::Pool
@@ -133,6 +133,17 @@ impl Run<'_> {
         let before = totals.mean(totals.ttl);
         let ttl = (TTL_MARGIN * self.full_hold().max(before)).ceil().clamp(TTLS[0], TTLS[1]);
         if ttl > before { Change::default().with("ttl", duration(ttl)) } else { Change::default() }
+    }
+
+    /// A wake-up that another purchase wins costs a retry. So a low limit on retries, which long
+    /// sleeps never reached, would end the wait.
+    fn notified(self) -> Change {
+        let change = Change::default().with("retry", "notify");
+        let max_retries = self.totals.mean(self.totals.max_retries).round();
+        match max_retries < f64::from(RetryOptions::default().max_retries) {
+            true => change.with("max_retries", RETRIES_MAX),
+            false => change,
+        }
     }
 
     /// What lets purchases wait for as long as the defaults do. Empty if they already may.

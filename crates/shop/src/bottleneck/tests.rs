@@ -122,6 +122,10 @@ fn a_purchase_that_sleeps_is_told_of_notify_first_unless_that_cannot_be_enough()
         polls.policy(RetryPolicy::Fixed).retried(contended, 4e3)
     };
     polls(600.0, 250.0).has(&[RetryDelay, Lock]).changes(&json!({ "retry": "notify" }));
+    let few_retries = polls(600.0, 250.0).with(|it| it.max_retries = it.purchases);
+    few_retries
+        .has(&[RetryDelay, Lock])
+        .changes(&json!({ "retry": "notify", "max_retries": 1000 }));
     polls(990.0, 250.0).has(&[Lock, RetryDelay]);
     polls(600.0, 2.0).has(&[Lock, WastedAttempts]);
     // The round trips of failed attempts are no sign of a slow backend.
