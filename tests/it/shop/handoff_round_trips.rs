@@ -140,11 +140,14 @@ async fn race(
     server.reset_for(lock, lock, 100).await;
     let retry = if strategy.family() == Family::Lock { "notify&cap=60s" } else { "fixed&base=1ms" };
     let query = format!("product={lock}&lock={lock}&delay=0&ttl=60s&wait=60s&retry={retry}");
+    // The first sale from one row per unit fills the pool, which is no handoff.
+    let earlier = usize::from(strategy.locks_units());
+    assert_eq!(count(&server.race(earlier, &query).await, "sold"), earlier, "{lock}");
     let mut sold_in = Vec::new();
     let rounds = async {
         for round in 0.. {
             let requests = gate.next_round().await;
-            sold_in.resize(units_sold(backends, strategy).await, round);
+            sold_in.resize(units_sold(backends, strategy).await - earlier, round);
             release(requests);
             if sold_in.len() == CLIENTS {
                 break;
