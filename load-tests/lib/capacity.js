@@ -3,7 +3,7 @@
 import { Counter, Gauge } from 'k6/metrics';
 
 import { IS_POISSON, elapsed } from './arrivals.js';
-import { purchaseParams, receiptOf } from './client.js';
+import { receiptOf } from './client.js';
 import { isSet, markUnused } from './config.js';
 import { factsOf, statistic } from './facts.js';
 import { internal, isDecided } from './metrics.js';
@@ -141,11 +141,6 @@ export class ConstantLoad extends Shop {
     const plan = this.planOf(closedLoop());
     // The clients of a closed loop collide on purpose.
     return { ...super.open(), plan, hasDefault: !plan.isClosed };
-  }
-
-  /** @returns {object} The headers and tags of a request. */
-  params() {
-    return purchaseParams(this.order);
   }
 
   /**

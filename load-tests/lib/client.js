@@ -172,9 +172,9 @@ export function purchase(order, product, key) {
   return receiptOf(send(order, product, key ? named(how, key) : how), key);
 }
 
-/** The same without a key, and without blocking the VU. */
-export async function purchaseAsync(order, product) {
-  return receiptOf(await http.asyncRequest('POST', `${BASE_URL}/purchase`, bodyOf(order, product), purchaseParams(order)));
+/** The same without a key, and without blocking the VU. `how` has the headers and tags. */
+export async function purchaseAsync(order, product, how) {
+  return receiptOf(await http.asyncRequest('POST', `${BASE_URL}/purchase`, bodyOf(order, product), how));
 }
 
 /** The headers and tags of an order's requests. They are made in a VU, because only there is the run's id known. */

@@ -87,11 +87,11 @@ function hasOneProcess() {
 }
 
 /**
- * With `--history=0`, the server has no record of a product's strategy and processes.
+ * An audit knows only the processes that sold its product. With `--history=0`, it does not even know those.
  * @param {{lock: string, retry?: string}} tags
  * @returns {string | undefined} What `tested` would be, if that follows from those two.
  */
-function testedWithoutHistory({ lock, retry }) {
+function testedBySetup({ lock, retry }) {
   const { exclusion, guarantee } = listStrategies().find(({ name }) => name === lock);
   if (exclusion === 'atomic') return 'yes';
   if (exclusion === 'none' || (guarantee === 'exact_on_one_server' && !hasOneProcess())) return 'race_missed';
@@ -109,7 +109,7 @@ function countAudits(names, tags, mustBeExact) {
   ledgers.forEach((ledger) => countLedger(ledger, tags, mustBeExact));
   const audited = TESTED.find((it) => ledgers.some(({ audit }) => audit.tested === it));
   const lacksHistory = ledgers.every(({ audit }) => audit.events === 0 && audit.lost_updates === 0);
-  const tested = (lacksHistory && testedWithoutHistory(tags)) || audited;
+  const tested = ((lacksHistory || ['no_overlap', 'one_process'].includes(audited)) && testedBySetup(tags)) || audited;
   countTested(tested, tags);
   if (tested === 'race_missed') missedRaces.add(1, { lock: tags.lock });
   return { ledgers, tested };

@@ -5,7 +5,7 @@ import exec from 'k6/execution';
 import { Counter, Rate, Trend } from 'k6/metrics';
 
 import { ARRIVALS, Arrivals, IS_POISSON, highestRate } from './arrivals.js';
-import { isConnectionStale, isSoldOut, purchaseAsync, readStocks, readTotals, reconnect } from './client.js';
+import { isConnectionStale, isSoldOut, purchaseAsync, purchaseParams, readStocks, readTotals, reconnect } from './client.js';
 import { PRODUCT, isSet, markUsed, percentage, wholeNumber } from './config.js';
 import { ENOUGH, factsOf, statistic } from './facts.js';
 import { allOf, countException, countPurchase, internal, isDecided, ledgerThresholds, reportOnly } from './metrics.js';
@@ -20,6 +20,8 @@ markUsed('START_AT');
 
 /** From this share of the time, independent clients would often find a product busy. */
 const BUSY_MIN = 0.2;
+/** So many clients each get a new connection. A light load would reuse one, and so reach only one server process. */
+const SPREAD_CLIENTS = 20;
 /** k6 ends a request after this time, so a latency limit that high is no limit. */
 const REQUEST_TIMEOUT_MS = 60000;
 
@@ -171,9 +173,18 @@ export class Shop {
     return 2 * (this.turn + 10) >= stock;
   }
 
+  /**
+   * @param {object} [order]
+   * @returns {object} The headers and tags of the current client's request.
+   */
+  params(order = this.order) {
+    const params = purchaseParams(order);
+    return this.turn < SPREAD_CLIENTS ? { ...params, headers: { ...params.headers, Connection: 'close' } } : params;
+  }
+
   /** Buys a product, and returns the receipt. */
   async buy(sale, product, order = this.order) {
-    const receipt = await purchaseAsync(order, product);
+    const receipt = await purchaseAsync(order, product, this.params(order));
     await this.countReceipt(sale, product, receipt, order);
     return receipt;
   }

@@ -135,14 +135,13 @@ async fn fifo_needs_a_second_process() {
     }
 }
 
-/// One client at a time buys, so even several processes lose no update.
+/// One client at a time buys, so even several processes lose no update. It must still reach them.
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn a_mutex_never_passes_in_several_processes() {
     let _cpu = reserve(Share::Core).await;
     let load = ["LOCK=mutex", "--vus=1", "--iterations=40", "PRODUCTS=1", "P99_MS=60000"];
-    let load = [&load[..], &["K6_NO_CONNECTION_REUSE=true"]].concat();
     for (servers, verdict) in [("--servers=1", "PASS"), ("--servers=3", "INCONCLUSIVE: `mutex`")] {
         let server = Server::start(&[servers]);
         server.wait_until_ready().await;
