@@ -25,7 +25,7 @@ const PURCHASES: usize = 51;
 /// history: allocations, and commands to Redis that name the product.
 const BUDGETS: [(&str, u64, u64); 2] = [("safe", 110, 8), ("atomic", 70, 2)];
 /// The most bytes that the future of a purchase may have. It is the same for all strategies.
-const FUTURE_BYTES_MAX: u64 = 3_000;
+const FUTURE_BYTES_MAX: u64 = 2_850;
 
 /// What is wrong with a figure: it has grown, or its bound has more than a tenth of slack, in which
 /// the next growth would not be seen.

@@ -25,7 +25,7 @@ use crate::{
     metrics::definitions::HISTORY_DROPPED,
     mistake::Mistake,
     order::{Order, lease_owners::LeaseOwners, log::LogRateLimit},
-    product::{ITEMS_MAX, Product},
+    product::Product,
     run_id::RunId,
     stock::{PendingRecord, ledger::Generation},
     strategy::{StrategyId, server::Store},
@@ -121,6 +121,7 @@ impl Recorder {
     pub fn start(&self, order: &Order) -> OrderRecorder {
         let products = order.items.iter().map(|item| &item.product);
         let mut recorder = self.attach(order.strategy, &order.id, order.run_id.clone(), products);
+        recorder.progress = Progress::of(order.items.len());
         (recorder.store, recorder.releases_on_drop) = (order.store(), true);
         recorder.retry = Some(order.patience.policy).filter(|it| *it != RetryPolicy::None);
         recorder.mistake = order.mistake;
@@ -253,7 +254,23 @@ pub(crate) struct Progress {
     pub written_ns: Option<u64>,
     /// How often it has read its first item.
     pub reads: u32,
-    pub generations: [Option<GenerationHash>; ITEMS_MAX],
+    first_generation: Option<GenerationHash>,
+    /// Those of a cart's further items. An order of one item allocates nothing for them.
+    further_generations: Box<[Option<GenerationHash>]>,
+}
+
+impl Progress {
+    fn of(items: usize) -> Self {
+        Self { further_generations: vec![None; items.saturating_sub(1)].into(), ..Self::default() }
+    }
+
+    /// The generation of an item's product, once the order has learned it.
+    pub(crate) fn generation(&mut self, item: usize) -> Option<&mut Option<GenerationHash>> {
+        match item.checked_sub(1) {
+            None => Some(&mut self.first_generation),
+            Some(further) => self.further_generations.get_mut(further),
+        }
+    }
 }
 
 struct ItemLog {
@@ -287,7 +304,7 @@ impl OrderRecorder {
     /// Notes the generation of an item's product, once the order has learned it. What it did with
     /// the product before a reset is in no history.
     pub fn learn(&mut self, item: usize, generation: &Generation) {
-        if let Some(known) = self.progress.generations.get_mut(item)
+        if let Some(known) = self.progress.generation(item)
             && known.replace(generation.into()).is_some_and(|old| Some(old) != *known)
         {
             self.progress.reads = 0;

@@ -68,6 +68,7 @@ async fn sell(
     };
     let taken = wait::retry(patience, &mut patience.rng(), take).instrument(span::take()).await;
     receipt.retries = taken.retries;
+    receipt.has_deadlocked |= rollback.lock().as_ref().is_some_and(BackendError::is_deadlock);
     let Some(taken) = faults.reply(Step::Take, taken.result).map_err(failed_at(Step::Take))? else {
         return Err(rollback.into_inner().map_or(Failure::Conflict, failed_at(Step::Take)));
     };

@@ -42,8 +42,6 @@ impl<'a> LockedPurchase<'a> {
     /// Dropping the future gives leases that may be held to the release task, which ends them. A
     /// write that has been sent is not recalled.
     pub async fn sell(&mut self) {
-        let patience = &self.order.patience;
-        let deadline = patience.until();
         loop {
             let Some(mut locks) = self.lock().await else { return };
             let mut was_reset_during_wait = false;
@@ -53,20 +51,23 @@ impl<'a> LockedPurchase<'a> {
                 self.receipt.fail(failure);
             }
             self.unlock(&mut locks).await;
-            let is_deadlock_victim = matches!(
-                &self.receipt.failure,
-                Some(Failure::Backend { error, .. }) if error.is_deadlock()
-            );
+            let is_victim = self.receipt.failure.as_ref().is_some_and(Failure::is_deadlock);
+            self.receipt.has_deadlocked |= is_victim;
             // Boxed, so that other purchases need no room for it.
-            if is_deadlock_victim
-                && Box::pin(patience.before_retry(self.receipt.retries, deadline)).await
-            {
+            if is_victim && Box::pin(self.before_deadlock_retry()).await {
                 self.receipt.retries += 1;
             } else if !was_reset_during_wait {
                 return;
             }
             self.receipt.start_over();
         }
+    }
+
+    /// Backs off after a deadlock. False if the order has no retry or no time left.
+    async fn before_deadlock_retry(&self) -> bool {
+        let patience = &self.order.patience;
+        let left = patience.wait.saturating_sub(self.receipt.wait + self.receipt.hold);
+        patience.before_retry(self.receipt.retries, Instant::now() + left).await
     }
 
     /// The part of a purchase that the lock protects.

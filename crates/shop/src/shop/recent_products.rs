@@ -143,7 +143,7 @@ impl Shop {
         let sold_ns = (receipt.outcome == Outcome::Sold && !receipt.repeated).then_some(sold_ns);
         let ended_ns = recorder.now();
         for (index, item) in order.items.iter().enumerate() {
-            let generation = recorder.progress.generations.get(index).copied().flatten();
+            let generation = recorder.progress.generation(index).and_then(|it| *it);
             let ended = Ended { generation, began_ns, ended_ns, sold_ns, has_collided };
             if self.recent_products.touch(&item.product, Some((order.strategy, &ended))) {
                 recorder.note_collision(index);
