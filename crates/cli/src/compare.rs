@@ -36,7 +36,7 @@ const BUYERS_MAX: u32 = 200;
 #[derive(Debug, Clone, Args)]
 #[command(mut_args = adapt)]
 pub struct CompareArgs {
-    /// Locking strategies to measure, separated by commas [default: all from none to mysql-atomic]
+    /// Locking strategies to measure, separated by commas [default: all built-in strategies]
     #[arg(long, value_delimiter = ',', value_parser = StrategyFilter::Any.parser(),
           default_values = StrategyId::built_in().map(StrategyId::name), hide_default_value = true)]
     pub lock: Vec<StrategyId>,

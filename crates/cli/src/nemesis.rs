@@ -35,7 +35,7 @@ pub struct NemesisArgs {
           value_parser = number::between::<u32>(1, 1_000_000))]
     pub rate: Option<u32>,
 
-    /// Locking strategies to test, separated by commas [default: all from none to mysql-atomic]
+    /// Locking strategies to test, separated by commas [default: all built-in strategies]
     #[arg(long, value_delimiter = ',', value_parser = StrategyFilter::Any.parser(),
           default_values = StrategyId::built_in().map(StrategyId::name), hide_default_value = true)]
     pub lock: Vec<StrategyId>,

@@ -63,7 +63,7 @@ pub struct OversellArgs {
           conflicts_with = "all")]
     pub(crate) lock: Vec<StrategyId>,
 
-    /// Test every locking strategy from none to mysql-atomic, one at a time
+    /// Test every built-in strategy, one at a time
     #[arg(long)]
     pub all: bool,
 

@@ -53,12 +53,12 @@ fn assessment(case: &Case, strategy: &Definition) -> Fit {
     if matches!(strategy.expected, Expected::Oversells | Expected::OversellsOrSticks) {
         return Err("It is unsafe, and can oversell.".to_owned());
     }
-    let guards_a_row = strategy.backend == Backend::Redis && strategy.store != Store::Redis;
-    if guards_a_row && case.is_job() && strategy.expected != Expected::ExactInLayers {
-        return Err("For a job, it is the same as the `safe` lock.".to_owned());
-    }
     if let Some(holders) = case.holders {
         return Err(format!("It is not a semaphore, so it cannot admit {holders} at once."));
+    }
+    let guards_a_row = strategy.backend == Backend::Redis && strategy.store != Store::Redis;
+    if guards_a_row && case.is_job() && strategy.expected != Expected::ExactInLayers {
+        return Err("Here, it is the same as the `safe` lock.".to_owned());
     }
     if case.is_booking {
         return Err("It protects the stock in an existing row, not a new booking.".to_owned());
@@ -117,7 +117,7 @@ fn missing_backend(case: &Case, strategy: &Definition) -> Option<Backend> {
 
 fn without_lease(case: &Case, strategy: &Definition) -> Result<&'static str, &'static str> {
     if case.is_job() {
-        Err("It protects only stock, not a job.")
+        Err("It protects only stock.")
     } else if case.change == Change::Row && strategy.store == Store::Redis {
         Err("It protects keys in Redis, but your row is in a database.")
     } else if is_atomic(strategy) && case.local_work {
@@ -141,7 +141,7 @@ fn with_lease(case: &Case, strategy: &Definition) -> Fit {
     let worst = case.worst;
     match strategy.expected {
         Expected::ExactInLayers if case.is_job() => {
-            return Err("Its row lock protects only stock. For a job, it is no better than the \
+            return Err("Its row lock protects only stock. Here, it is no better than the \
                 `safe` lock."
                 .to_owned());
         }

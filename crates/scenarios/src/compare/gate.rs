@@ -75,7 +75,7 @@ fn doubt(sweep: &Sweep, point: &Point, p99: Duration) -> Option<String> {
     let ideal_ms = short(ideal_ms.filter(|it| *it > millis(p99))?);
     Some(format!(
         "These runs were lucky: in a long run, even a perfect lock has a p99 of about {ideal_ms} \
-         ms with this work. Lower --rate, or raise --duration."
+         ms with this work. Lower --rate, or raise --p99."
     ))
 }
 

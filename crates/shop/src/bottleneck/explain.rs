@@ -64,12 +64,12 @@ impl Run<'_> {
                 millis(totals.mean(totals.delay))
             ),
             Cause::Deadlocks if totals.deadlocked == 0.0 => format!(
-                "{} of the carts locked their products out of order, and kept one lock while they \
+                "{} of the requests locked their products out of order, and kept one lock while they \
                  waited for the next.",
                 of_requests(totals.unsorted_carts)
             ),
             Cause::Deadlocks => format!(
-                "{} of the carts locked their products out of order, and {} lost their locks while \
+                "{} of the requests locked their products out of order, and {} lost their locks while \
                  they waited for the next.",
                 of_requests(totals.unsorted_carts),
                 of_requests(totals.deadlocked)

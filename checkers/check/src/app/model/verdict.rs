@@ -55,7 +55,7 @@ pub(crate) enum Severity {
     Accepted,
 }
 
-/// What can be wrong with a Redis lock.
+/// What can be wrong with a lock.
 #[derive(
     Debug,
     Clone,

@@ -162,7 +162,7 @@ pub(super) fn lacks_required_lock(result: &CheckResult<'_>) -> bool {
 /// The clause about experiments that did not run.
 pub(super) fn omission(result: &CheckResult<'_>) -> Option<String> {
     if lacks_required_lock(result) {
-        return Some("no Redis lock was seen, so --require tested nothing".to_owned());
+        return Some("no fitting lock was seen, so --require tested nothing".to_owned());
     }
     let mut checks = result.locks.iter().flat_map(|lock| lock.checks.values().flatten());
     checks

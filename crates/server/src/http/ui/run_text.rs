@@ -5,6 +5,8 @@ use tokio::time::Duration;
 use super::{format_thousands, live_data::runs::Run};
 use locklab_locks::duration;
 use locklab_report::summary::short;
+use strum::VariantArray;
+
 use locklab_shop::{
     bottleneck::Finding,
     measure::clock::millis,
@@ -12,6 +14,7 @@ use locklab_shop::{
     product::Product,
     reason::Reason,
     shop::recent_runs::{RunParameters, RunSettings},
+    strategy::server::Store,
 };
 
 /// The parameters as a client sends them.
@@ -36,11 +39,23 @@ pub fn headline(run: &Run, finding: &Finding) -> String {
     format!("Run {}: `lock={lock}` is limited by {}", run.marker, finding.cause.name())
 }
 
+/// A data store's name on the pages.
+pub fn title(store: Store) -> &'static str {
+    match store {
+        Store::Redis => "Redis",
+        Store::Postgres => "PostgreSQL",
+        Store::MySql => "MySQL",
+    }
+}
+
 /// How many requests failed, and why. `is_down` says whether a backend is down now.
 pub fn failures(run: &Run, is_down: impl Fn(&str) -> bool) -> Option<String> {
     let failures = &run.totals.failures;
     let outage = |backend: &String| {
-        let name = if backend == "redis" { "Redis" } else { backend };
+        let name = Store::VARIANTS
+            .iter()
+            .find(|it| it.name() == backend)
+            .map_or(&**backend, |it| title(*it));
         format!("; {name} {} down", if is_down(backend) { "is" } else { "was" })
     };
     let mut causes = String::from_iter(run.down.iter().map(outage));

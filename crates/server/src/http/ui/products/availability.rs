@@ -4,6 +4,7 @@ use maud::{Html, html};
 use strum::VariantArray;
 use tokio::time::{self, Duration};
 
+use crate::http::ui::run_text::title;
 use crate::http::{activity::RecentProduct, state::App};
 use locklab_locks::error::BackendError;
 use locklab_shop::{shop::LookupError, strategy::server::Store};
@@ -75,13 +76,5 @@ impl NoAudit {
                 Self::Skipped => span.seen { "Open it to run the audit" },
             }
         }
-    }
-}
-
-fn title(store: Store) -> &'static str {
-    match store {
-        Store::Redis => "Redis",
-        Store::Postgres => "PostgreSQL",
-        Store::MySql => "MySQL",
     }
 }
