@@ -19,7 +19,6 @@ const CAVEATS = {
 
 /**
  * @typedef {object} Load What k6 knows of a sustained load.
- * @property {number} products
  * @property {number} vus
  * @property {number} [rate] The highest that was offered. A closed loop has none.
  *

@@ -222,10 +222,9 @@ export class Shop {
 
   /** @returns {import('./results.js').Load} A ramp may have ended before its planned peak. */
   loadOf(metrics) {
-    const { products } = this;
-    if (flagLoad()) return { products, vus: flagLoad().vus };
+    if (flagLoad()) return { vus: flagLoad().vus };
     const { limit, schedule } = this.arrivals;
-    return { products, vus: limit, rate: Math.max(1, highestRate(metrics) ?? schedule.peakRate) };
+    return { vus: limit, rate: Math.max(1, highestRate(metrics) ?? schedule.peakRate) };
   }
 
   /** What `serverSummary` needs of a load that was planned for `loadS` seconds, with the script's own notes. */
