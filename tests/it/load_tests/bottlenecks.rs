@@ -151,7 +151,8 @@ async fn a_distant_backend_is_named() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&["--latency=redis=250ms"]);
     let calm = "ARRIVALS=even RATE=2 DURATION=2s PRODUCTS=5 VUS=10 TTL=60s P95_MS=500";
-    let run = load(&server, calm).await.assert_crossed("purchase_latency");
+    let run =
+        load(&server, calm).await.assert_crossed_only(&["latency_samples", "purchase_latency"]);
     assert_named(run, "backend", "Move the backend closer");
 }
 

@@ -101,6 +101,8 @@ async fn every_strategy_draws_the_same_holds() {
     let of_file = ["mean-ms", "min-ms", "max-ms"].map(|id| column(&report, "holds", id)[0]);
     assert_eq!(of_file, ["5.50", "2.00", "9.00"]);
     assert_eq!(column(&report, "holds", "source")[1..], ["mutex"], "`atomic` holds nothing");
+    // A hold is the file's less the mean round trips, plus its own. Only a long one exceeds the mean.
+    assert!(column(&report, "holds", "max-ms")[1].parse::<f64>().unwrap() > 5.5);
     assert!(!answer(&report).contains("libraries"), "`mutex` is no Redis lock");
 }
 
