@@ -34,8 +34,8 @@ and [alerts](alerts.md) need a 1 s scrape interval.
 
 On the overview, a blue line marks where each [run](watching.md#grafana) begins. Point at it for the run's strategy and retry policy.
 
-Quantiles are estimated from histogram buckets. A purchase's latency is within 25% from 0.1 ms to 2 minutes, and lock waits and hold
-times are from 10 ms to 15 s. Other estimates are coarser.
+Quantiles are estimated from histogram buckets. The error is at most 25% for purchase latencies from 0.1 ms to 2 minutes, and for
+lock waits and hold times from 10 ms to 15 s. Other estimates are coarser.
 
 ![Panels of the overview dashboard](images/overview.png)
 
