@@ -2,11 +2,11 @@
 
 use tokio::time::Duration;
 
+use strum::VariantArray;
+
 use super::{format_thousands, live_data::runs::Run};
 use locklab_locks::duration;
 use locklab_report::summary::short;
-use strum::VariantArray;
-
 use locklab_shop::{
     bottleneck::Finding,
     measure::clock::millis,

@@ -4,8 +4,7 @@ use maud::{Html, html};
 use strum::VariantArray;
 use tokio::time::{self, Duration};
 
-use crate::http::ui::run_text::title;
-use crate::http::{activity::RecentProduct, state::App};
+use crate::http::{activity::RecentProduct, state::App, ui::run_text::title};
 use locklab_locks::error::BackendError;
 use locklab_shop::{shop::LookupError, strategy::server::Store};
 
