@@ -135,7 +135,7 @@ async fn fifo_needs_a_second_process() {
     }
 }
 
-/// One client at a time buys, so even several processes lose no update. It must still reach them.
+/// One client at a time buys, so even several processes lose no update.
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]

@@ -153,6 +153,21 @@ async fn a_late_generator_fails_the_run_and_blames_only_itself() {
     run.assert_crossed("late_arrivals").assert_verdict("FAIL: 1 oversold");
 }
 
+/// A load balancer picks a server for each connection, and a light load would reuse one for good.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn only_the_first_clients_get_a_connection_each() {
+    let _cpu = reserve(Share::Core).await;
+    let stub = Stub::start(&answer()).await;
+    k6(&stub.url, "high-load-test.js", &["ARRIVALS=even", "RATE=30", "DURATION=1s", "PRODUCTS=1"])
+        .await;
+    let purchases = stub.requests().into_iter().filter(|it| it.path == "/purchase");
+    let (closed, kept): (Vec<_>, Vec<_>) =
+        purchases.partition(|it| it.headers.get("connection").is_some_and(|it| it == "close"));
+    assert_eq!((closed.len(), kept.len()), (20, 10));
+}
+
 /// The server claims to have taken 1 ms.
 #[tokio::test]
 async fn latency_that_the_server_did_not_see_is_time_outside_it() {
