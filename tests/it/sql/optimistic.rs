@@ -3,6 +3,7 @@
 use futures_util::future::join_all;
 use locklab_locks::{clients::metrics::Op, error::BackendError, step::Step};
 use locklab_shop::{
+    bottleneck::Totals,
     metrics::exporter::Exporter,
     product::Product,
     registry::Definition,
@@ -137,7 +138,21 @@ async fn last_attempts_error_is_reported() {
     }
 }
 
-/// The victim of a deadlock is retried under its retry policy, whatever its strategy.
+/// The sums behind a strategy's findings, with which `totals` of `/bottleneck` ends.
+async fn totals(server: &Server, lock: &str) -> Totals {
+    let reply = server.get(&format!("/bottleneck?lock={lock}")).await;
+    let mut totals = Totals::default();
+    let sums = Vec::from_iter(totals.numbers());
+    for (sum, text) in
+        sums.into_iter().rev().zip(reply.json["totals"].as_str().unwrap().rsplit('_'))
+    {
+        *sum = text.parse().unwrap();
+    }
+    totals
+}
+
+/// The victim of a deadlock is retried under its retry policy, whatever its strategy. The findings
+/// count it even if it then sells.
 #[tokio::test]
 async fn a_deadlock_victim_is_retried() {
     let backends = Backends::with_postgres().await;
@@ -160,6 +175,8 @@ async fn a_deadlock_victim_is_retried() {
         assert_eq!(victim.json["reason"], "deadlock", "{lock}");
         let retried = server.post(&format!("{buy}&retry=fixed&base=1ms")).await;
         assert_eq!(retried.assert_outcome("sold").json["retries"], 1, "{lock}");
+        let Totals { purchases, deadlocked, .. } = totals(&server, lock).await;
+        assert_eq!((purchases, deadlocked), (2.0, 2.0), "{lock}");
         assert_sold(&server.audit_for(lock, "p").await, 1);
     }
 }
