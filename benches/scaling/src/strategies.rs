@@ -1,7 +1,10 @@
 //! Compares the throughput and latency of all strategies, uncontended and on a hot key.
 //!
-//! Usage: `scaling strategies [PAGE]`. Prints tables, and writes them into that page. It measures
-//! STRATEGIES (default: all) for about MINUTES (default 8), and ranks them in ROUNDS (default 40).
+//! Usage: `scaling strategies [PAGE]`. Prints tables, and writes them into that page, and the
+//! figures that the server shows into a JSON file beside it. It measures STRATEGIES (default: all)
+//! for about MINUTES (default 8), and ranks them in ROUNDS (default 40).
+
+use std::{collections::BTreeMap, fs, path::Path};
 
 use locklab_locks::error::Cause;
 use locklab_shop::{
@@ -9,6 +12,7 @@ use locklab_shop::{
     registry::Definition,
     strategy::{StrategyId, server::Store},
 };
+use serde_json::{Value, json};
 use tokio::time::Duration;
 
 use crate::{
@@ -97,7 +101,26 @@ pub async fn run(page: Option<&str>) -> Result<(), Cause> {
         ("uncontended", uncontended(&all, many) + caption.as_str()),
         ("hot key", hot_key(&all, hot) + caption.as_str()),
     ];
-    tables::publish(&blocks, page)
+    tables::publish(&blocks, page)?;
+    if let Some(page) = page {
+        let strategies = figures(&all, many, hot);
+        let results = json!({ "machine": tables::machine(machine), "strategies": strategies });
+        fs::write(Path::new(page).with_extension("json"), format!("{results:#}\n"))?;
+    }
+    Ok(())
+}
+
+/// What `/strategies` and `/which` show of each strategy.
+fn figures(all: &[Results], many: &[Estimate], hot: &[Estimate]) -> BTreeMap<&'static str, Value> {
+    let figures = all.iter().zip(many).zip(hot).map(|((it, many), hot)| {
+        let figures = json!({
+            "hot_key_throughput": figure(hot.median),
+            "p50_ms": figure(it.alone.latency(0.5)),
+            "uncontended_throughput": figure(many.median),
+        });
+        (it.strategy.name, figures)
+    });
+    figures.collect()
 }
 
 fn uncontended(all: &[Results], throughputs: &[Estimate]) -> String {

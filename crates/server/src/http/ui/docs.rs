@@ -15,7 +15,7 @@ use maud::{Html, html};
 use pulldown_cmark::HeadingLevel;
 use tokio::task;
 
-pub use self::benchmarks::{Measured, measured};
+pub use self::benchmarks::{Measured, measured, measured_on};
 use self::markdown::{Document, Section};
 use crate::http::ui::{Page, assets};
 use locklab_api::{

@@ -154,7 +154,7 @@ fn card(app: &App, decision: &Decision) -> Html {
                     (prose(advice.risk)) " "
                     a href={ "/docs/" (advice.risk_page) } { "What helps" }
                 }
-                @if let Some(measured) = &measured { dt { "Cost" } dd { (cost(measured)) } }
+                @if let Some(measured) = measured { dt { "Cost" } dd { (cost(measured)) } }
                 @if advice.is_check_then_write {
                     dt { "Pitfall" }
                     dd {
@@ -176,7 +176,7 @@ fn card(app: &App, decision: &Decision) -> Html {
     }
 }
 
-/// A strategy's figures from `docs/benchmarks.md`.
+/// A strategy's benchmark results.
 fn cost(measured: &Measured) -> Html {
     html! {
         dl.cost {
@@ -187,7 +187,7 @@ fn cost(measured: &Measured) -> Html {
         small.seen {
             "Latency is measured with a single client. These figures exclude your application's \
              own work. They were measured on "
-            (measured.place.replacen(": ", ", with ", 1)) ". "
+            (docs::measured_on()) ". "
             a href="/docs/benchmarks.md" { "Benchmarks" }
         }
     }

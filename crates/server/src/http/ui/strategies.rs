@@ -86,15 +86,13 @@ pub fn page(shop: &Shop, backends: &Backends, requires_token: bool) -> Page {
             a href="/which" { "answer a few questions" } "."
         }
         ol.shortlist { @for pick in &SHORTLIST { (card(pick)) } }
-        @if let Some(measured) = docs::measured(StrategyId::Safe.name()) {
-            p.note {
-                "The tables show purchases per second. On a hot key, all clients buy the same \
-                 product; uncontended, each buys a different one. Latency is measured with a single \
-                 client. Compare only strategies with the same data store, because the figures \
-                 include its cost. They exclude your application's own work. "
-                "The " a href="/docs/benchmarks.md" { "benchmarks" } " were run on "
-                (measured.place.replacen(": ", ", with ", 1)) "."
-            }
+        p.note {
+            "The tables show purchases per second. On a hot key, all clients buy the same \
+             product; uncontended, each buys a different one. Latency is measured with a single \
+             client. Compare only strategies with the same data store, because the figures \
+             include its cost. They exclude your application's own work. "
+            "The " a href="/docs/benchmarks.md" { "benchmarks" } " were run on "
+            (docs::measured_on()) "."
         }
         @for name in GROUPS {
             h2 { (name) }
@@ -117,7 +115,7 @@ const COSTS: [&str; 3] = ["Hot key", "Uncontended", "p50 latency"];
 
 /// The values for [`COSTS`]. `None` if the strategy is not benchmarked.
 fn costs(strategy: &Definition) -> Option<[String; 3]> {
-    let docs::Measured { hot_key_throughput, uncontended_throughput, p50_ms, .. } =
+    let docs::Measured { hot_key_throughput, uncontended_throughput, p50_ms } =
         docs::measured(strategy.name).filter(|_| !strategy.is_custom)?;
     Some([
         format!("{hot_key_throughput}/s"),
@@ -142,9 +140,7 @@ fn cost_list(strategy: &Definition) -> Html {
 fn round_trips(id: StrategyId) -> Html {
     html! {
         dl.costs {
-            @if let Some(measured) = docs::measured(id.name()) {
-                div { dt { "Round trips per purchase" } dd { (measured.round_trips) } }
-            }
+            div { dt { "Round trips per purchase" } dd { (id.definition().round_trips) } }
         }
     }
 }
