@@ -1,8 +1,8 @@
 //! A minimal hand-written baseline for the cost of a purchase: no metrics, history, faults or
 //! limits. `scaling baseline` compares Locklab with it in the same run.
 //!
-//! It sends Redis the same commands as Locklab, over one connection: for `safe`, SET NX PX, read the
-//! stock between two reads of the ledger, write it, and release the lock; for `atomic`, one script.
+//! It sends Redis the same commands as Locklab, over one connection: for `safe`, SET NX PX, and a
+//! script each to read the stock, to write it, and to release the lock; for `atomic`, one script.
 //! `postgres.rs` has the PostgreSQL strategies. It is single-threaded, its fastest runtime.
 //!
 //! Usage: `twin REDIS_URL [POSTGRES_URL]`. Prints its own URL.
@@ -25,6 +25,10 @@ use self::postgres::Database;
 
 type Failure = Box<dyn Error + Send + Sync>;
 
+const READ: &str = r"
+local ledger = redis.call('HMGET', KEYS[2], 'sold', 'generation')
+return ledger[2] .. ' ' .. redis.call('GET', KEYS[1])
+";
 const WRITE: &str = r"
 if redis.call('HGET', KEYS[2], 'generation') ~= ARGV[1] then return 0 end
 redis.call('SET', KEYS[1], ARGV[2])
@@ -43,6 +47,7 @@ return redis.call('HINCRBY', KEYS[2], 'sold', 1)
 
 struct Shop {
     redis: MultiplexedConnection,
+    read: Script,
     write: Script,
     release: Script,
     take: Script,
@@ -100,10 +105,9 @@ impl Shop {
         if acquire.query_async::<Option<String>>(&mut redis).await?.is_none() {
             return Ok(json!({ "outcome": "busy" }));
         }
-        let mut read = redis::pipe();
-        read.hget(&ledger, "sold").get(&stock).hmget(&ledger, &["sold", "generation"]);
-        let (_, left, (_, generation)): (i64, i64, (i64, String)) =
-            read.query_async(&mut redis).await?;
+        let read: String = self.read.key(&stock).key(&ledger).invoke_async(&mut redis).await?;
+        let (generation, left) = read.split_once(' ').ok_or("the read has no stock")?;
+        let left: i64 = left.parse()?;
         let mut sold = 0;
         if left > 0 {
             let mut write = self.write.key(&stock);
@@ -129,6 +133,7 @@ async fn main() -> Result<(), Failure> {
     };
     let shop = Arc::new(Shop {
         redis: redis::Client::open(url)?.get_multiplexed_async_connection().await?,
+        read: Script::new(READ),
         write: Script::new(WRITE),
         release: Script::new(RELEASE),
         take: Script::new(TAKE),

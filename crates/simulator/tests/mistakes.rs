@@ -21,7 +21,7 @@ use locklab_simulator::{
 /// Within how many seeds a mistake has to be noticed.
 const SEEDS: u64 = 10_000;
 /// Seeds that expose the rarest mistakes. They are tried first, only to save time.
-const KNOWN_SEEDS: [u64; 4] = [131, 206, 150, 1_460];
+const KNOWN_SEEDS: [u64; 5] = [131, 206, 113, 1_460, 2_187];
 
 const fn sent(mutation: Mutation) -> Mistake {
     Mistake::Sent(mutation)

@@ -23,7 +23,7 @@ const PURCHASES: usize = 51;
 
 /// The most that a purchase may take under a strategy, from its request to its record in the
 /// history: allocations, and commands to Redis that name the product.
-const BUDGETS: [(&str, u64, u64); 2] = [("safe", 100, 7), ("atomic", 63, 2)];
+const BUDGETS: [(&str, u64, u64); 2] = [("safe", 92, 5), ("atomic", 63, 2)];
 /// The most bytes that the future of a purchase may have. It is the same for all strategies.
 const FUTURE_BYTES_MAX: u64 = 2_850;
 

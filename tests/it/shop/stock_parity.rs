@@ -1,9 +1,6 @@
 //! The three stores give the same results for one table of operations.
 
-use std::sync::{
-    Arc,
-    atomic::{AtomicBool, Ordering::Relaxed},
-};
+use std::sync::Arc;
 
 use futures_util::future::join_all;
 use locklab_locks::{
@@ -17,14 +14,9 @@ use locklab_shop::{
     metrics::exporter::Exporter,
     outcome::Outcome,
     product::Product,
-    stock::{
-        Stock,
-        redis::{READS_MAX, RedisStock},
-        sql::SqlStock,
-    },
+    stock::{Stock, redis::RedisStock, sql::SqlStock},
     strategy::server::Store,
 };
-use parking_lot::Mutex;
 use tokio::time::Duration;
 
 use crate::support::{
@@ -325,9 +317,6 @@ async fn records_of_many_products_are_batched() {
     }
 }
 
-/// How many units there are of the product that is always sold.
-const INITIAL: i64 = 100;
-
 /// Stock and ledger are read as of one instant, also when something is always sold meanwhile.
 #[tokio::test(start_paused = true)]
 async fn stock_and_ledger_are_read_in_one_snapshot() {
@@ -335,36 +324,18 @@ async fn stock_and_ledger_are_read_in_one_snapshot() {
     let timeout = Duration::from_secs(1);
     let options = RedisOptions { timeout, ..RedisOptions::new("redis://in-memory/") };
     let stock = RedisStock::new(Arc::new(server.client(&options).await), 100);
-    server.send(&["SET", "inventory:default", &INITIAL.to_string()]);
-    server.send(&["HSET", "ledger:default", "sold", "0", "generation", "1"]);
-
-    let sent = Arc::<Mutex<Vec<String>>>::default();
-    let observed = Arc::clone(&sent);
-    let sells = Arc::<AtomicBool>::default();
-    let is_selling = Arc::clone(&sells);
+    server.send(&["SET", "inventory:default", "100"]);
+    server.send(&["HSET", "ledger:default", "initial", "100", "sold", "0", "generation", "1"]);
     server.with(|server| {
-        server.before = Some(Box::new(move |store, command| {
-            observed.lock().push(command[0].clone());
-            if command[0] == "GET" && is_selling.load(Relaxed) {
-                for words in [
-                    &["DECR", "inventory:default"][..],
-                    &["HINCRBY", "ledger:default", "sold", "1"],
-                ] {
-                    store.run(&words.iter().map(ToString::to_string).collect::<Vec<_>>());
-                }
+        server.before = Some(Box::new(|store, _| {
+            for words in
+                [&["DECR", "inventory:default"][..], &["HINCRBY", "ledger:default", "sold", "1"]]
+            {
+                store.run(&words.iter().map(ToString::to_string).collect::<Vec<_>>());
             }
         }));
     });
-    let times = |name: &str| sent.lock().iter().filter(|sent| *sent == name).count();
-    let product = Product::default();
-    let (observed, _) = stock.read(&product).await.unwrap().unwrap();
-    assert_eq!((observed.stock, observed.sold), (INITIAL, 0));
-    assert_eq!((times("GET"), times("EXEC")), (1, 0), "nothing is sold: one try is enough");
-
-    sent.lock().clear();
-    sells.store(true, Relaxed);
-    let (observed, _) = stock.read(&product).await.unwrap().unwrap();
-    assert_eq!(observed.stock + observed.sold, INITIAL, "both are of one instant");
-    let tries = READS_MAX as usize;
-    assert_eq!((times("GET"), times("EXEC")), (tries + 1, 1), "the last one in a transaction");
+    let (observed, _) = stock.read(&Product::default()).await.unwrap().unwrap();
+    assert!(observed.sold > 0);
+    assert_eq!(observed.stock + observed.sold, 100, "both are of one instant");
 }

@@ -27,7 +27,6 @@ use std::{collections::HashMap, sync::Arc};
 use async_trait::async_trait;
 use foldhash::fast::RandomState;
 use parking_lot::Mutex;
-use redis::Pipeline;
 use tokio::time::{Duration, Instant};
 
 pub use self::foreign_key::ForeignKey;
@@ -175,15 +174,10 @@ impl RedisStock {
     ) -> Result<Option<(Tally, Generation)>, BackendError> {
         let mut call = ScriptCall::of(&scripts::READ_TALLY, 2);
         call.arg(self.stock(product)).arg(self.ledger(product));
-        let (stock, (initial, sold, generation)): (_, (_, _, Option<String>)) =
-            self.redis.script(op, &call).await?;
-        let generation = Generation(generation.unwrap_or_default());
-        Ok(tally(stock, initial, sold)?.map(|tally| (tally, generation)))
+        let reply: Option<String> = self.redis.script(op, &call).await?;
+        reply.as_deref().map(parse_tally).transpose()
     }
 }
-
-/// How often [`Stock::read`] tries without a transaction before it uses one.
-pub const READS_MAX: u32 = 8;
 
 /// The key of a product's stock.
 #[must_use]
@@ -220,35 +214,10 @@ impl Stock for RedisStock {
         &self,
         product: &Product,
     ) -> Result<Option<(StockSnapshot, Generation)>, BackendError> {
-        if self.redis.is_cluster() {
-            // While its slot is being moved, the keys may be at different nodes.
-            let read = self.read_tally(Op::Read, product).await?;
-            return Ok(read.map(|(Tally { stock, sold, .. }, generation)| {
-                (StockSnapshot { stock, sold }, generation)
-            }));
-        }
-        let mut read = Pipeline::with_capacity(3);
-        read.add_command(short_command("HGET")).arg(self.ledger(product)).arg("sold");
-        read.add_command(short_command("GET")).arg(self.stock(product));
-        read.add_command(short_command("HMGET")).arg(self.ledger(product));
-        read.arg("sold").arg("generation");
-        let mut reads = 0;
-        loop {
-            let (before, stock, (sold, generation)): (Option<i64>, Option<String>, (_, Option<_>)) =
-                self.redis.pipeline(Op::Read, &read).await?;
-            // If the ledger did not change between its two reads, the stock belongs to the same
-            // instant. This is much cheaper than a script.
-            if before == sold {
-                let stock = stock.as_deref().map(number).transpose()?;
-                let snapshot = stock.zip(sold).map(|(stock, sold)| StockSnapshot { stock, sold });
-                return Ok(snapshot.zip(generation.map(Generation)));
-            }
-            reads += 1;
-            if reads == READS_MAX {
-                // There was a sale each time. None can come between the reads of a transaction.
-                read.atomic();
-            }
-        }
+        let read = self.read_tally(Op::Read, product).await?;
+        Ok(read.map(|(Tally { stock, sold, .. }, generation)| {
+            (StockSnapshot { stock, sold }, generation)
+        }))
     }
 
     async fn write(
@@ -415,6 +384,16 @@ impl Stock for RedisStock {
     async fn record(&self, records: &[PendingRecord]) -> Result<(), BackendError> {
         self.add(records).await
     }
+}
+
+/// Parses the reply of [`scripts::READ_TALLY`].
+fn parse_tally(reply: &str) -> Result<(Tally, Generation), BackendError> {
+    let mut words = reply.splitn(4, ' ');
+    let [initial, sold, generation, stock] = [(); 4].map(|()| words.next().unwrap_or_default());
+    let (Ok(initial), Ok(sold)) = (initial.parse(), sold.parse()) else {
+        return Err(refused(format!("the ledger's counts are not numbers: {reply:?}")));
+    };
+    Ok((Tally { initial, stock: number(stock)?, sold }, Generation(generation.to_owned())))
 }
 
 fn tally(

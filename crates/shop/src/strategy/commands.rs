@@ -5,7 +5,7 @@ pub type Command = (&'static str, &'static str);
 
 pub(crate) const SET: Command =
     ("SET lock:item <token> NX PX <ttl>", "acquire the lock, if it is free");
-pub(crate) const READ: Command = ("GET inventory:item", "read the stock, then do the work");
+pub(crate) const READ: Command = ("EVALSHA <read>", "GET the stock, then do the work");
 pub(crate) const WRITE: Command = ("EVALSHA <write>", "write the stock that was read, minus 1");
 pub(crate) const RELEASE: Command = ("EVALSHA <release>", "DEL the lock, if it is still ours");
 pub(crate) const FENCE: Command = ("EVALSHA <fence>", "tell Redis to reject older tokens");

@@ -46,13 +46,19 @@ pub static READ: LazyLock<Script> = LazyLock::new(|| Script::new(&READ_CODE));
 pub static RECORD_CODE: LazyLock<String> = LazyLock::new(|| source!("record.lua"));
 pub static RECORD: LazyLock<Script> = LazyLock::new(|| Script::new(&RECORD_CODE));
 
-/// KEYS: stock, ledger. Returns both atomically. A transaction would do too, but Redis rejects
-/// transactions when its memory is full, even those that only read.
+/// KEYS: stock, ledger. Returns the initial stock, the units sold, the generation and the stock, in
+/// one string, which is parsed much faster than an array. Returns nil unless the product is on sale.
+///
+/// A transaction would be atomic too, but Redis rejects transactions when its memory is full, even
+/// those that only read.
 pub static READ_TALLY: LazyLock<Script> = LazyLock::new(|| {
     Script::new(
         r"
         local stock = redis.call('GET', KEYS[1])
-        return {stock, redis.call('HMGET', KEYS[2], 'initial', 'sold', 'generation')}
+        local initial, sold, generation =
+            unpack(redis.call('HMGET', KEYS[2], 'initial', 'sold', 'generation'))
+        if not (stock and initial and sold) then return false end
+        return initial .. ' ' .. sold .. ' ' .. (generation or '') .. ' ' .. stock
         ",
     )
 });

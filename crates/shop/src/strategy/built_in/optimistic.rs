@@ -9,7 +9,6 @@ use crate::{
     lock_free::optimistic::Optimistic,
     strategy::{
         Exclusion,
-        commands::READ,
         definition::{Constructor, Definition},
     },
 };
@@ -26,7 +25,7 @@ pub(super) fn definition() -> Definition {
         .colour("#009874")
         .commands(&[
             ("WATCH inventory:item", "detect concurrent writes"),
-            READ,
+            ("GET inventory:item", "read the stock, then do the work"),
             ("MULTI", "begin a transaction"),
             ("DECRBY inventory:item 1", "queue the write"),
             ("EXEC", "commit, or retry if the stock has changed"),

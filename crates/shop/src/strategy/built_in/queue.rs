@@ -31,7 +31,7 @@ pub(super) fn definition() -> Definition {
         .colour("#657100")
         .commands(&[
             ("EVALSHA <enqueue>", "RPUSH the order to the queue"),
-            ("GET inventory:item", "the consumer reads the stock, then does the work"),
+            ("EVALSHA <read>", "in the consumer: GET the stock, then do the work"),
             FENCED_WRITE,
         ])
         // The client's and the consumer's, which is elected again for a solitary purchase.
