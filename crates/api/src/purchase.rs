@@ -382,8 +382,9 @@ fn header<T: FromStr>(
     name: &'static str,
     valid: &str,
 ) -> Result<Option<T>, Problem> {
-    let mut values = headers.get_all(name).iter();
-    let Some(value) = values.next() else { return Ok(None) };
+    // A request has few headers, so a scan costs less than parsing and hashing the name.
+    let mut values = headers.iter().filter(|(it, _)| it.as_str().eq_ignore_ascii_case(name));
+    let Some((_, value)) = values.next() else { return Ok(None) };
     if values.next().is_some() {
         let detail = format!("the {name} header is given more than once. Send it only once");
         return Err(Problem::invalid(name, detail, "one value"));

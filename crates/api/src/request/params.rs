@@ -127,7 +127,7 @@ impl<'a> Fields<'a> {
     /// # Errors
     /// A parameter is not valid. The problem names the valid values.
     pub fn query(query: Option<&'a str>, known: Parameters) -> Result<Self, Problem> {
-        let mut fields = Self::default();
+        let mut fields = Self { query: Vec::with_capacity(8), ..Self::default() };
         for (name, value) in query.unwrap_or_default().split('&').filter_map(decode_pair) {
             insert(&mut fields.query, known, &name, Field::Text(value))?;
         }
