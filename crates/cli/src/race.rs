@@ -217,7 +217,8 @@ pub struct RetryArgs {
 
     /// Retry policies to compare, separated by commas. By default, Locklab tests every policy
     /// except `none`. With `fifo`, a client hands the lock to the next client in its process
-    /// without releasing it. One acquisition serves up to 17 clients
+    /// without releasing it. One acquisition serves up to 17 clients. `exponential` is stopped early
+    /// once it has lost, so test it alone to see its whole race
     #[arg(long, value_delimiter = ',', value_parser = policy())]
     retry: Vec<RetryPolicy>,
 

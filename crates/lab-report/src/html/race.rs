@@ -212,6 +212,9 @@ impl<'a> StrategyRace<'a> {
         if let Some(policy) = self.compared_retry {
             return format!("Retry policy: {}", policy.name());
         }
+        if let Some(run) = self.run.filter(|_| self.report.scenario == "retry") {
+            return format!("Retry policy: {}", run.retry);
+        }
         let order = match self.report.scenario {
             _ if self.is_sorted() => ", same order",
             "deadlock" => ", mixed order",
