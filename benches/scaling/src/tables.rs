@@ -1,6 +1,6 @@
 //! Publishes result tables, and describes the run that measured them.
 
-use std::{env, fmt::Display, fs};
+use std::{env, fmt::Display, fs, process::Command};
 
 use locklab_locks::error::Cause;
 use locklab_report::Report;
@@ -19,12 +19,16 @@ pub fn publish(blocks: &[Block<'_>], page: Option<&str>) -> Result<(), Cause> {
     Ok(())
 }
 
-/// When and where a run was measured.
+/// When, at which commit and where a run was measured.
 pub fn machine(cores: impl Display) -> String {
     let processor = proc::processor().unwrap_or_else(|| "unknown processor".to_owned());
-    let Report { timestamp, version, .. } = Report::new("scaling");
+    let Report { timestamp, .. } = Report::new("scaling");
     let day = timestamp.split('T').next().unwrap_or_default();
-    format!("{day}: locklab {version} on {cores} cores ({processor})")
+    // Between releases, the version number does not identify the code.
+    let head = Command::new("git").args(["rev-parse", "--short=8", "HEAD"]).output().ok();
+    let head = head.filter(|it| it.status.success()).map_or("unknown".into(), |it| it.stdout);
+    let commit = String::from_utf8_lossy(head.trim_ascii());
+    format!("{day}: commit {commit} on {cores} cores ({processor})")
 }
 
 /// The same, and the profile of this build.

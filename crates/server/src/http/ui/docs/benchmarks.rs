@@ -30,9 +30,9 @@ pub fn measured(strategy: &str) -> Option<&'static Measured> {
     RESULTS.strategies.get(strategy)
 }
 
-/// When, with which version and on which machine the benchmarks ran.
+/// When, at which commit and on which machine the benchmarks ran.
 pub fn measured_on() -> String {
-    RESULTS.machine.replacen(": ", ", with ", 1)
+    RESULTS.machine.replacen(": ", ", at ", 1)
 }
 
 #[cfg(test)]
