@@ -7,6 +7,10 @@ include ../scripts/settings.mk install.mk
 test: install $(if $(ONLY),install-examples) ## run the tests that are not slow. ONLY selects any test by name
 	@../scripts/run-tests checkers $(if $(ONLY),--include-ignored '$(ONLY)')
 
+test-saved-runs: install-run ## judge the saved runs of every case. This needs no server
+	env -u LOCKLAB_CASES -u LOCKLAB_DOCS -u INSTA_UPDATE -u INSTA_FORCE_PASS -u INSTA_FORCE_UPDATE \
+	  cargo test --quiet --locked --workspace --test saved_runs
+
 test-required: install ## run the slow tests that every change must pass: tests/required.txt
 	@TESTS_PER_CORE=5 ../scripts/run-tests checkers --ignored --skip=exhaustive_ $(call listed,tests/required.txt)
 
@@ -64,6 +68,6 @@ test-packages: install packages ## install those packages outside the checkout, 
 install-run test-build:
 	@$(MAKE) -C .. $@
 
-.PHONY: help test test-required test-slow test-cases test-exhaustive test-current test-current-cases \
+.PHONY: help test test-saved-runs test-required test-slow test-cases test-exhaustive test-current test-current-cases \
   test-release-features test-sql-parser test-installs lint case record-case docs bench-real-bugs packages \
   test-packages install-run test-build

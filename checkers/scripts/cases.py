@@ -1,6 +1,6 @@
 """Runs cases of checkers/fixtures/apps/cases.tsv on real servers, and prints their reports.
 
-With --record, it also saves their runs in checkers/recorded/runs/, from which `make test` judges them.
+With --record, it also saves their runs in checkers/recorded/runs/, from which the tests judge them.
 """
 
 import argparse

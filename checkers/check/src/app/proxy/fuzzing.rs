@@ -48,6 +48,7 @@ mod tests {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn damaged_messages_do_not_panic() {
         let postgres_seed = include_bytes!("../../../../fuzz/seeds/postgres/extended").as_slice();
         let mysql_seed = include_bytes!("../../../../fuzz/seeds/mysql/prepared").as_slice();

@@ -214,6 +214,7 @@ fn random_programs(seed: u64) -> [Program; 2] {
 }
 
 #[test]
+#[ignore = "slow"]
 fn finds_every_outcome_of_brute_force_with_fewer_schedules() {
     let mut explored = 0;
     let mut forced = 0;
