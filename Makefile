@@ -103,10 +103,10 @@ fuzz: install-run ## fuzz the input parsers. FOR sets the seconds for each
 	fuzz/run $(or $(FOR),60)
 
 docs: install-test ## rerun the commands shown in docs/, and update their output
-	cargo build --quiet --profile dist --locked --package locklab
-	LOCKLAB_DOCS=$(CURDIR)/target/dist/locklab RUST_TEST_THREADS=1 cargo test --quiet --locked --workspace --test it -- --include-ignored docs::
+	$(BENCH_TOOLS)
+	LOCKLAB_DOCS=$(CURDIR)/target/$(PROFILE)/locklab RUST_TEST_THREADS=1 cargo test --quiet --locked --workspace --test it -- --include-ignored docs::
 
-# Benchmarks measure the build of `cargo install`. PROFILE=dist selects the published one.
+# Benchmarks and the manual's output come from the build of `cargo install`. PROFILE=dist selects the published one.
 PROFILE := release
 soak bench: export PROFILE := $(PROFILE)
 # All benchmarks build the same packages, so that they share one build of the dependencies.
