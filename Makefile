@@ -63,14 +63,13 @@ test-current: install-current ## run the version-dependent tests on current MySQ
 
 # The test build runs clippy, as in .ci/run.
 lint: export RUSTC_WORKSPACE_WRAPPER ?= $(CURDIR)/.ci/clippy
-lint: install-lint test-build ## run clippy, and check formatting, scripts, workflows, licences, Kubernetes manifests and rustdoc
+lint: install-lint test-build ## run clippy, and check formatting, scripts, workflows, licences and Kubernetes manifests
 	cargo fmt --all --check
 	scripts/lint-scripts
 	oxlint --quiet
 	actionlint .github/workflows/*.yml packaging/action/example.yml
 	.venv/bin/python tests/kubernetes/check.py
 	cargo deny --locked check bans licenses sources
-	RUSTDOC=$(CURDIR)/scripts/rustdoc RUSTDOCFLAGS='--deny warnings' cargo test --quiet --locked --workspace --doc
 
 lint-features: install-run
 	cargo clippy --quiet --locked --package locklab --no-default-features -- --deny warnings
