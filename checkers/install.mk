@@ -1,14 +1,8 @@
 # Dependencies of the targets of Makefile, beyond those of `make test` in the repository's root.
 
-# The lock libraries and database clients that the slow tests of `locklab check` and `check-app` run.
+# The lock libraries and database clients of the tests that every change must pass.
 install:
 	@$(MAKE) -C .. install-test
-	@../scripts/need php php-cli
-	@php -m | grep -qx redis || ../scripts/need - php-redis
-	@../scripts/need /usr/share/php/Illuminate/Cache php-illuminate-cache
-	@../scripts/need /usr/share/php/Illuminate/Redis php-illuminate-redis
-	@../scripts/need /usr/share/php/Illuminate/Foundation php-laravel-framework
-	@../scripts/need /usr/share/php/Symfony/Component/Lock php-symfony-lock
 	@../scripts/pypi limits limits==5.8.0
 	@../scripts/need psql postgresql-client
 	@../scripts/need mariadb-dump mariadb-client
@@ -44,6 +38,12 @@ install-examples: install
 	@ruby -e 'gem "activerecord"' 2>/dev/null || ../scripts/need - ruby-activerecord
 	@ruby -e 'gem "pg"' 2>/dev/null || ../scripts/need - ruby-pg
 	@ruby -e 'gem "mysql2"' 2>/dev/null || ../scripts/need - ruby-mysql2
+	@../scripts/need php php-cli
+	@php -m | grep -qx redis || ../scripts/need - php-redis
+	@../scripts/need /usr/share/php/Illuminate/Cache php-illuminate-cache
+	@../scripts/need /usr/share/php/Illuminate/Redis php-illuminate-redis
+	@../scripts/need /usr/share/php/Illuminate/Foundation php-laravel-framework
+	@../scripts/need /usr/share/php/Symfony/Component/Lock php-symfony-lock
 	@../scripts/need /usr/share/php/Illuminate/Database php-illuminate-database
 	@php -m | grep -qx pdo_pgsql || ../scripts/need - php-pgsql
 	@php -m | grep -qx pdo_mysql || ../scripts/need - php-mysql

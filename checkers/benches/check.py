@@ -1,4 +1,4 @@
-"""Benchmarks of `locklab check`. Run `make -C checkers install` first.
+"""Benchmarks of `locklab check`. Run `make -C checkers install-examples` first.
 
 .venv/bin/python checkers/benches/check.py card LOCKLAB           times a full card for a 2 s lease
 .venv/bin/python checkers/benches/check.py stalls LOCKLAB [RUNS]  counts wrong verdicts under random pauses
