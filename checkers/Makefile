@@ -7,8 +7,13 @@ include ../scripts/settings.mk install.mk
 test: install $(if $(ONLY),install-examples) ## run the tests that are not slow. ONLY selects any test by name
 	@../scripts/run-tests checkers $(if $(ONLY),--include-ignored '$(ONLY)')
 
+# The environment must not select cases, or approve a changed snapshot.
+JUDGE := env -u LOCKLAB_CASES -u LOCKLAB_DOCS -u INSTA_UPDATE -u INSTA_FORCE_PASS -u INSTA_FORCE_UPDATE
 test-saved-runs: install-run ## judge the saved runs of every case. This needs no server
-	env -u LOCKLAB_CASES -u LOCKLAB_DOCS -u INSTA_UPDATE -u INSTA_FORCE_PASS -u INSTA_FORCE_UPDATE \
+	$(JUDGE) cargo test --quiet --locked --workspace --test saved_runs
+
+test-saved-sample: install-run ## judge only those of the daily cases: one for each verdict, driver and dialect
+	$(JUDGE) LOCKLAB_CASES="$$(awk -F '\t' '$$4 == "daily" { print $$1 }' fixtures/apps/cases.tsv | xargs)" \
 	  cargo test --quiet --locked --workspace --test saved_runs
 
 test-required: install ## run the slow tests that every change must pass: tests/required.txt
@@ -32,7 +37,7 @@ JSON_FEATURES = cargo tree --locked --prefix none --format '{p} {f}' $(1) | grep
 test-release-features: install-run ## judge the saved runs with serde_json as the released binary has it
 	tested=$$($(call JSON_FEATURES,--package locklab-check)) && \
 	  released=$$($(call JSON_FEATURES,--package locklab --edges normal)) && test "$$tested" = "$$released"
-	cargo test --quiet --locked --package locklab-check --test saved_runs
+	$(JUDGE) cargo test --quiet --locked --package locklab-check --test saved_runs
 
 test-sql-parser: install-run ## compare what check-app reads from each saved statement with the crate sqlparser
 	cargo test --quiet --locked --workspace --lib --features locklab-check/sql-parser-test sql_parser_tests
@@ -68,6 +73,6 @@ test-packages: install packages ## install those packages outside the checkout, 
 install-run test-build:
 	@$(MAKE) -C .. $@
 
-.PHONY: help test test-saved-runs test-required test-slow test-cases test-exhaustive test-current test-current-cases \
+.PHONY: help test test-saved-runs test-saved-sample test-required test-slow test-cases test-exhaustive test-current test-current-cases \
   test-release-features test-sql-parser test-installs lint case record-case docs bench-real-bugs packages \
   test-packages install-run test-build
