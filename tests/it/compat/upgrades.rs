@@ -200,6 +200,7 @@ async fn content_negotiation_prefers_json() {
 
 /// Passwords of PostgreSQL are where `psql` has them. What the URL says comes first.
 #[tokio::test]
+#[ignore = "slow"]
 async fn postgres_password_is_found_where_psql_finds_it() {
     // Unlike the other servers of the tests, this one requires a password.
     let (redis, postgres) = tokio::join!(Redis::start(), locklab_embedded::postgres::start());

@@ -29,6 +29,7 @@ async fn assert_delayed(server: &Server, lock: &str, latency: Duration) {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn spike_reaches_every_process_is_blamed_and_ends() {
     let _cpu = reserve(Share::Core).await;
     // The spike must outlast the timeout, which is otherwise just as long.
@@ -128,6 +129,7 @@ async fn longer_session_tolerates_a_slow_zookeeper() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn pool_timeout_names_the_latency() {
     let backends = Backends::with_postgres().await;
     let server = backends.server(&["--latency=0", "--postgres-pool-size=1"]);

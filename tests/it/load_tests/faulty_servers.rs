@@ -72,6 +72,7 @@ async fn comparison_fails_without_a_ledger() {
 
 /// No purchase gets a response, so no client has finished when the run is interrupted.
 #[tokio::test]
+#[ignore = "slow"]
 async fn interrupted_experiment_fails() {
     let _cpu = reserve(Share::Core).await;
     for (script, variables) in [

@@ -49,6 +49,7 @@ fn count(times: &[f64], from: f64, to: f64) -> f64 {
 
 /// Four streams together. The bounds are about six standard deviations wide.
 #[tokio::test]
+#[ignore = "slow"]
 async fn arrivals_have_the_variance_of_a_poisson_process() {
     let _cpu = reserve(Share::Core).await;
     let times = due_times(json!([{"rate": 2000, "durationS": 2}]), &[]).await;

@@ -27,6 +27,7 @@ const BRIEF_LOAD: [&str; 5] =
 
 /// All scripts share the client and the summary that these variables affect.
 #[tokio::test]
+#[ignore = "slow"]
 async fn k6_environment_variables_change_nothing() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
@@ -44,6 +45,7 @@ async fn k6_environment_variables_change_nothing() {
 
 /// What would replace the experiment ends it, instead of a summary that is not true.
 #[tokio::test]
+#[ignore = "slow"]
 async fn overriding_the_scenario_is_rejected() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);

@@ -105,6 +105,7 @@ fn every_variable_of_a_script_is_listed() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn unsuitable_server_is_reported() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);

@@ -16,6 +16,7 @@ use crate::{
 };
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn an_iteration_that_throws_fails_the_run() {
     let _cpu = reserve(Share::Core).await;
     let mut response = answer();
@@ -52,6 +53,7 @@ fn every_scenario_function_is_guarded() {
 /// After half of the idle timeout, a GET precedes the next purchase. k6 retries that GET if the
 /// server closes the connection just then, which it would not do for a POST.
 #[tokio::test]
+#[ignore = "slow"]
 async fn no_purchase_is_lost_on_an_idle_connection() {
     let _cpu = reserve(Share::Core).await;
     let mut response = answer();

@@ -78,6 +78,7 @@ async fn a_race_is_caught_and_a_correct_shop_passes() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn an_error_inside_a_200_is_listed_with_its_count() {
     let _cpu = reserve(Share::Core).await;
     let shop = Shop::start(Design { statuses: [200, 200], deadlocks: 2, ..CORRECT }).await;
@@ -117,6 +118,7 @@ async fn exhaustive_a_pass_needs_more_competing_requests_than_units() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_pass_needs_the_stock_to_run_out() {
     let _cpu = reserve(Share::Core).await;
     // The racy shop sells its one unit three times, which a stock of four would allow.

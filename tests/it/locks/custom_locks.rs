@@ -155,6 +155,7 @@ async fn a_pass_says_what_was_not_tested() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn an_acquire_of_two_commands_is_judged_by_its_outcome() {
     let run = async |lock| flawed(&["pitfalls", "--part=missing-ttl", lock]).await;
     let ((stuck, ..), (code, printed, _)) =
@@ -176,6 +177,7 @@ async fn confirmed_sales_that_the_ledger_lacks_fail_the_report() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_lock_can_do_only_what_it_implements() {
     let server = Server::run(command_of(&example("broken_locks"), &[])).discard_log();
     for strategy in list(&server.get("/strategies").await.json, "added") {

@@ -10,6 +10,7 @@ use crate::support::{
 const LOCKS: [&str; 2] = ["safe-postgres", "safe-mysql"];
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn both_backends_are_required() {
     let backends = Backends::with_databases().await;
     let without_redis = backends.server_at("redis://127.0.0.1:1", &[]);

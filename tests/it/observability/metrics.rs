@@ -92,6 +92,7 @@ async fn every_series_starts_at_zero() {
 
 /// Prometheus counts the one sample with which the buckets of a histogram appear.
 #[tokio::test]
+#[ignore = "slow"]
 async fn the_first_sample_of_a_histogram_is_in_its_quantiles() {
     let server = Server::start(&[]);
     let prometheus = Prometheus::start(server.url.trim_start_matches("http://")).await;

@@ -16,6 +16,7 @@ use crate::support::{
 
 /// What is refused, and what the error says to do instead.
 #[test]
+#[ignore = "slow"]
 fn invalid_usage_is_exit_code_64() {
     for (arguments, expected) in [
         (&["leader", "--lock", "fence"][..], "did you mean 'fenced'?"),

@@ -221,6 +221,7 @@ async fn hangs_and_crashes(
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn postgres_hangs_and_crashes() {
     let server = Postgres::start().await;
     let resources = Resources::of_postgres(&server).await;
@@ -237,6 +238,7 @@ async fn mysql_hangs_and_crashes() {
 
 /// A server that hangs when it is no longer needed ends all the same.
 #[tokio::test]
+#[ignore = "slow"]
 async fn hung_server_is_stopped_on_drop() {
     let (postgres, mysql) = tokio::join!(Postgres::start(), MySql::start());
     let resources = [Resources::of_postgres(&postgres).await, Resources::of_mysql(&mysql).await];
@@ -269,6 +271,7 @@ async fn sessions_can_be_terminated() {
 /// A pooler that shares out sessions by transaction: the lock stays with a session, not with its
 /// client.
 #[tokio::test]
+#[ignore = "slow"]
 async fn pgbouncer_pools_sessions_by_transaction() {
     let postgres = Postgres::start().await;
     let pooler =

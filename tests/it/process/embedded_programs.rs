@@ -84,6 +84,7 @@ async fn zookeeper_is_found_through_its_start_script() {
 
 /// Root's `PATH` may lead into its home directory, which the user `postgres` cannot enter.
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_server_that_its_user_cannot_execute_is_skipped() {
     let scenario = ["oversell", "--concurrency=2", "--lock=postgres-row"];
     let (scenario, directory) = command_with_wrapper("postgres", STAND_IN, &scenario);

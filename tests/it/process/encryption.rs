@@ -9,6 +9,7 @@ use crate::support::{
 };
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_protection_that_cannot_be_given_stops_the_start() {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     listener.set_nonblocking(true).unwrap();

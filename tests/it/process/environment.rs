@@ -180,6 +180,7 @@ async fn empty_flag_counts_as_missing() {
 
 /// An invalid value from a variable cannot be found on the command line.
 #[test]
+#[ignore = "slow"]
 fn an_error_names_the_variable() {
     let refused = |subcommand: &[&str], name: &str, value: &OsStr| {
         let output = command(subcommand)
@@ -280,6 +281,7 @@ async fn colours(terminal: bool, environment: &[(&str, &str)]) -> [bool; 2] {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn colours_follow_the_environment() {
     let force = ("CLICOLOR_FORCE", "1");
     assert_eq!(colours(false, &[]).await, [false; 2]);

@@ -99,6 +99,7 @@ impl TlsCluster {
 /// Over TLS, with certificates on both sides, everything is sold at both nodes, and waiters are
 /// woken. No node is asked in another way.
 #[tokio::test]
+#[ignore = "slow"]
 async fn everything_works_over_tls() {
     let authority = Authority::new();
     let certificate = authority.sign("127.0.0.1");

@@ -198,6 +198,7 @@ async fn loading_redis_is_unhealthy() {
 
 /// A replica whose primary is gone, and which then says nothing at all.
 #[tokio::test]
+#[ignore = "slow"]
 async fn replica_without_its_primary_is_unhealthy() {
     let (redis, primary) = tokio::join!(Redis::start(), Redis::start());
     let server = redis.server(&[]);

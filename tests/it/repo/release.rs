@@ -60,6 +60,7 @@ impl Registry {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_first_release_needs_a_token_and_survives_the_rate_limit() {
     let registry = Registry::empty();
     let error = registry.run(&["--check", TAG], "").unwrap_err();

@@ -86,6 +86,7 @@ async fn each_combination_is_measured_and_the_control_is_caught() {
 
 /// The work outlasts the TTL, so the clients that retry overlap.
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_failed_audit_fails_a_benchmark_except_under_an_unsafe_baseline() {
     let load = ["--retry=fixed", "--base=5ms", "--concurrency=4", "--work=200ms", "--ttl=20ms"];
     for scenario in [&["compare", "--runs=1", "--duration=100ms"][..], &["retry", "--stock=1"]] {

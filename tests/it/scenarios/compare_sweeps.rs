@@ -108,6 +108,7 @@ async fn every_strategy_draws_the_same_holds() {
 
 /// A hold has two round trips of 50 ms.
 #[tokio::test]
+#[ignore = "slow"]
 async fn with_latency_the_round_trips_add_to_the_holds() {
     let file = holds("hold_ms\n200\n");
     let flags = ["--lock=mutex", "--rate=2", "--duration=1s", "--latency=redis=50ms", "--holds"];

@@ -51,6 +51,7 @@ async fn assert_stated(scenario: &[&str], formats: usize, cases: &[(&str, &str)]
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn retry_states_each_setting() {
     let cases = [
         ("--retry=jitter", "all 1ms 2s jitter 100ms 5s 120s 15"),

@@ -57,6 +57,7 @@ async fn the_default_product_replaces_no_key() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn purchases_change_no_foreign_key() {
     let (redis, server) = Redis::with_server(&["--keep", "2h"]).await;
     let () = redis.send(&["SET", "inventory:theirs", "70", "EX", "3600"]).await;

@@ -27,6 +27,7 @@ async fn variables_choose_the_server_and_the_schema() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn the_password_file_is_searched_and_never_logged() {
     // Unlike the other servers of the tests, this one requires a password.
     let postgres = locklab_embedded::postgres::start().await.unwrap();

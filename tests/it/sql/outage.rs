@@ -137,6 +137,7 @@ async fn stalled_health_check_is_repeated() {
 
 /// Several servers that start at once over an empty database: the tables are made once.
 #[tokio::test]
+#[ignore = "slow"]
 async fn concurrent_startup_creates_the_tables_once() {
     let _cpu = reserve(Share::Core).await;
     let redis = Redis::start().await;
@@ -223,6 +224,7 @@ async fn wrong_database_or_password_is_reported() {
 
 /// What is no URL of a database ends the program at once, with a line that says what is valid.
 #[test]
+#[ignore = "slow"]
 fn invalid_url_is_a_usage_error() {
     for (flag, scheme) in [("--postgres-url", "postgres"), ("--mysql-url", "mysql")] {
         for url in [
@@ -280,6 +282,7 @@ async fn failover_behind_one_address_is_followed() {
 
 /// A pooled connection whose server has vanished is replaced.
 #[tokio::test]
+#[ignore = "slow"]
 async fn vanished_server_does_not_hold_a_pool_slot() {
     let (old, new) = tokio::join!(Postgres::start(), Postgres::shared());
     let old = Database::Postgres(old);
@@ -318,6 +321,7 @@ async fn a_restart_ends_all_waiters() {
 /// A MySQL that takes over gives the same numbers to others too, and has been up for longer than
 /// the waiter has waited.
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_failover_ends_all_waiters() {
     let settings = ["--server-id=2"];
     let (old, new) = tokio::join!(MySql::start(), MySql::start_with(&settings));

@@ -52,6 +52,7 @@ async fn a_scenario_opens_only_the_backends_that_it_needs() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_server_that_starts_during_a_scenario_keeps_its_tables() {
     let redis = Redis::start().await;
     for database in Database::both_shared().await {

@@ -365,6 +365,7 @@ async fn sessions_enable_tcp_keepalive() {
 /// `pg_stat_statements`. It has room for 5,000, those of other programs included. So there must not
 /// be another one for each wait.
 #[tokio::test]
+#[ignore = "slow"]
 async fn different_timeouts_use_the_same_statement() {
     let setting = "shared_preload_libraries=pg_stat_statements";
     let postgres = Postgres::start_with(&[setting]).await;

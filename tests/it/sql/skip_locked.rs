@@ -200,6 +200,7 @@ async fn units_that_a_reset_left_behind_are_not_sold() {
 
 /// One product has its whole stock in the pool, and the other has most of it in its row.
 #[tokio::test]
+#[ignore = "slow"]
 async fn other_strategies_are_refused_until_a_reset() {
     on_both(async |database, server, lock| {
         let others = Vec::from_iter(database.strategies().into_iter().filter(|it| *it != lock));

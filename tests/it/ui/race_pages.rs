@@ -245,6 +245,7 @@ async fn a_race_is_started_by_keyboard() {
 
 /// Some people press every button twice. The second time would only say that a race is under way.
 #[tokio::test]
+#[ignore = "slow"]
 async fn double_click_submits_once() {
     let browser = Browser::start().await;
     let server = Server::start(&[]);

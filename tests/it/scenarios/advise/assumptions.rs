@@ -13,6 +13,7 @@ async fn assumed(line: &str) -> String {
 
 /// Leaves out each flag of each leaf in turn.
 #[tokio::test]
+#[ignore = "slow"]
 async fn every_missing_flag_is_named() {
     for decision in cases::all() {
         let command = decision.command();

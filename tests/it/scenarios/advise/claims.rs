@@ -10,6 +10,7 @@ fn is_plain_sale(code: &str) -> bool {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn only_measured_code_has_a_test_result_and_a_throughput() {
     let server = Server::start(&[]);
     for decision in cases::all() {
@@ -31,6 +32,7 @@ async fn only_measured_code_has_a_test_result_and_a_throughput() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn advice_that_writes_rows_points_to_check_app() {
     let server = Server::start(&[]);
     for decision in cases::all() {

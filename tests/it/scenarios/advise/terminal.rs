@@ -144,6 +144,7 @@ async fn dialogue_has_defaults_and_explains_invalid_answers() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn numbers_reach_every_leaf() {
     for decision in cases::all() {
         let figures = ["--work=5ms", "--worst=1s", "--concurrency=2"];

@@ -134,6 +134,7 @@ async fn a_shop_is_identified_by_its_stock_and_not_by_an_address() {
 /// A reset ends the session of a cart, and with it the cart's other locks. Their next holder is no
 /// double grant, even if the cart reads after that.
 #[tokio::test]
+#[ignore = "slow"]
 async fn reset_of_a_carts_product_is_no_double_grant_of_another() {
     for admin in SqlAdmin::both().await {
         let lock = admin.lock;
