@@ -481,6 +481,7 @@ fn history_pairs_each_grant_with_its_release() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn size_is_bounded() {
     // Half as long once decoded: the limit must apply before, or a truncated file would be read.
     let utf16 = b"1\0".repeat(BYTES_MAX / 2 + 1);

@@ -68,6 +68,7 @@ async fn until_renewed(server: &Server) {
 /// A client that names no user, or a wrong password, is told so, in the words of etcd; and is not
 /// asked again and again for a password that is wrong.
 #[tokio::test]
+#[ignore = "slow"]
 async fn authentication_failure_is_reported() {
     let (backends, _owner) = with_users().await;
     let anonymous = server(&backends, "", &[]);

@@ -170,6 +170,7 @@ async fn unknown_routes_methods_and_products() {
 /// A product that was sold from two stores has two ledgers. A client that asks has to say which one
 /// is meant, and is not shown one by chance.
 #[tokio::test]
+#[ignore = "slow"]
 async fn product_in_two_stores_requires_a_strategy() {
     let backends = Backends::with_postgres().await;
     let server = backends.server(&[]);

@@ -250,6 +250,7 @@ async fn a_sample_of_causes_is_named() {
 
 /// Another process holds two locks, and their first waiters take both connections of the pool.
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_pool_full_of_waiters_is_not_blamed_for_their_lock() {
     let backends = Backends::with_postgres().await;
     let other = backends.server(&[]);

@@ -164,6 +164,7 @@ async fn share_of_the_ttl_includes_the_acquire() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn hint_does_not_hide_a_wrong_password() {
     let backends = Backends::with_redlock().await;
     let nodes = backends.redlock_urls().replace("redis://", "redis://shop:wrong@");

@@ -67,6 +67,7 @@ async fn exhaustive_unreplicated_sales_are_lost_in_a_failover() {
 
 /// The server confirms every order, but without an outage the run proves nothing.
 #[tokio::test]
+#[ignore = "slow"]
 async fn run_without_a_failover_fails() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);

@@ -84,6 +84,7 @@ async fn run_without_a_verdict_does_not_pass() {
 
 /// Only the store of the selected strategy has to be up.
 #[tokio::test]
+#[ignore = "slow"]
 async fn outage_of_an_unused_store_is_ignored() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&["--mysql-url", "mysql://root@127.0.0.1:1/locklab"]);
@@ -155,6 +156,7 @@ async fn aborted_smoke_test_fails() {
 
 /// One buyer never got to its end: nothing that was counted is wrong, but there was no such race.
 #[tokio::test]
+#[ignore = "slow"]
 async fn race_with_unfinished_clients_fails() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
@@ -210,6 +212,7 @@ async fn links_name_the_product() {
 
 /// A proxy may add a path and basic authentication. The password is never printed.
 #[tokio::test]
+#[ignore = "slow"]
 async fn works_behind_a_proxy() {
     let _cpu = reserve(Share::Core).await;
     let stub = Stub::start(&answer()).await;

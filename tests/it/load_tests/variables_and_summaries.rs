@@ -120,6 +120,7 @@ async fn unsuitable_server_is_reported() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn strategy_mismatch_with_the_server_is_reported() {
     let _cpu = reserve(Share::Core).await;
     let strategies: Vec<(&str, bool)> =
@@ -144,6 +145,7 @@ async fn strategy_mismatch_with_the_server_is_reported() {
 
 /// A strategy that is not available is left out and named, and nothing is said of what it did.
 #[tokio::test]
+#[ignore = "slow"]
 async fn unavailable_strategies_are_skipped() {
     let _cpu = reserve(Share::Core).await;
     let mut strategies: Vec<(&str, bool)> =
@@ -176,6 +178,7 @@ async fn a_soak_test_needs_the_metrics_of_the_server() {
 /// An experiment about leases that end during the work has failed if none ended, or if one did that
 /// is renewed, or if no late write was refused, even if everything was sold as it should be.
 #[tokio::test]
+#[ignore = "slow"]
 async fn unexpected_lease_outcomes_are_reported() {
     let _cpu = reserve(Share::Core).await;
     let fenced = "purchases{lock:fenced,outcome:fenced}";

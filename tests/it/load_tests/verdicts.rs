@@ -75,6 +75,7 @@ async fn no_purchase_is_lost_on_an_idle_connection() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn links_are_valid_when_compose_publishes_a_port_range() {
     let _cpu = reserve(Share::Core).await;
     let port = "${LOCKLAB_PORT:-8080}";

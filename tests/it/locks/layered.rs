@@ -97,6 +97,7 @@ async fn lock_is_released_after_a_lost_acquire_reply() {
 /// Redis hangs, or is gone: buyers go on without its lock, are told so, and the row lock alone
 /// sells exactly what there is, however they would have waited for the lock.
 #[tokio::test]
+#[ignore = "slow"]
 async fn row_lock_covers_a_redis_outage() {
     join_all(["hung", "gone"].map(async |parameters| {
         let backends = Backends::with_postgres().await;

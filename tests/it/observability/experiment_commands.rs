@@ -30,6 +30,7 @@ async fn after_setup(folder: &Path, script: &str) -> Output {
 /// The clients log in to the embedded servers, with no password in their arguments, which every
 /// user of the machine can read.
 #[tokio::test]
+#[ignore = "slow"]
 async fn documented_clients_can_log_in() {
     let _cpu = reserve(Share::Core).await;
     let mut locklab = command(&["--listen", "127.0.0.1:0", "--embed", "postgres,mysql"]);

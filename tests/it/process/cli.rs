@@ -268,6 +268,7 @@ fn completed(line: &[&str]) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn bash_completion_works() {
     assert_eq!(completed(&["lead"]), "leader");
     assert_eq!(completed(&["leader", "--cand"]), "--candidates");

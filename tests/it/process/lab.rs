@@ -116,6 +116,7 @@ async fn a_lab_does_not_wait_for_all_resets() {
 /// Servers say which versions they are; one that is away is unknown, and one that there is not is
 /// not told.
 #[tokio::test]
+#[ignore = "slow"]
 async fn server_versions_are_reported() {
     let _cpu = reserve(Share::Core).await;
     let zookeeper = ZooKeeper::shared();

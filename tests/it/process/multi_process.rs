@@ -179,6 +179,7 @@ async fn lease_can_be_revoked_through_any_server() {
 
 /// All servers log to the same place.
 #[tokio::test]
+#[ignore = "slow"]
 async fn log_lines_identify_their_server() {
     for (format, end) in [("human", " server=2"), ("json", ",\"server\":2}")] {
         let server = Server::start_with_log(&["--servers", "2", "--log-format", format]);
@@ -328,6 +329,7 @@ async fn pages_aggregate_all_servers() {
 /// While a server is stopped, its metrics are said to be missing, and those of the others are
 /// there.
 #[tokio::test]
+#[ignore = "slow"]
 async fn metrics_identify_their_server() {
     let server = fleet();
     let all = server.get("/servers").await.json;

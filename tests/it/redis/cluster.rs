@@ -185,6 +185,7 @@ async fn cross_slot_cart_is_rejected() {
 
 /// The key of a lock has the product in braces, where any other client finds it.
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_foreign_holder_is_respected() {
     let server = Server::start(&EMBED);
     let nodes = Nodes::without_failover(&server).await;

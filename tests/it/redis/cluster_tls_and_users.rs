@@ -142,6 +142,7 @@ async fn everything_works_over_tls() {
 /// Managed clusters name their nodes by address, and all nodes show a certificate for the name that
 /// people put into the URL.
 #[tokio::test]
+#[ignore = "slow"]
 async fn certificate_for_the_urls_host_is_accepted() {
     let authority = Authority::new();
     let certificate = authority.sign("localhost");

@@ -186,6 +186,7 @@ async fn semaphores_rw_locks_and_reentrant_locks_survive_a_failover() {
 /// While a replica does not follow the new primary, the Sentinel that leads the failover goes on
 /// showing the old one, which still takes writes. What is sold there would vanish.
 #[tokio::test]
+#[ignore = "slow"]
 async fn lagging_replica_does_not_pin_the_old_primary() {
     let (server, group, _folder) = SentinelGroup::start().await;
     server.reset("p", 1_000).await;

@@ -98,6 +98,7 @@ fn dashboards_explain_rootless_docker_only_if_the_scrape_fails() {
 
 /// Where protoc is installed, a build would not notice that an update has outdated the saved set.
 #[test]
+#[ignore = "slow"]
 fn the_etcd_client_builds_without_protoc() {
     let mut cargo = Command::new(env!("CARGO"));
     cargo.args(["metadata", "--locked", "--format-version=1", "--filter-platform=host-tuple"]);

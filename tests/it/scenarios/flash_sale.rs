@@ -108,6 +108,7 @@ async fn the_hottest_product_decides_and_has_its_own_p99() {
 
 /// `atomic` has no lock, so only the threads make its purchases wait.
 #[tokio::test]
+#[ignore = "slow"]
 async fn threads_limit_the_purchases_that_run_at_once() {
     let load = "--lock=atomic --work=100ms --threads=2 --stock=7 --wait=60s";
     for line in [

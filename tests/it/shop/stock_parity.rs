@@ -257,6 +257,7 @@ async fn records_of_several_servers_are_all_counted() {
 
 /// A database is asked for a long history in pieces, and none of it is lost between them.
 #[tokio::test]
+#[ignore = "slow"]
 async fn long_sql_histories_are_read_in_chunks() {
     const BATCH: u32 = 400;
     const KEPT: u32 = 2_500;

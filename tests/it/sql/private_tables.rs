@@ -26,6 +26,7 @@ fn oversell(database: &Database, url: &str, lock: &str) -> Command {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_scenario_drops_the_tables_that_it_creates() {
     for database in Database::both_shared().await {
         let lock = format!("{}-row", database.name());

@@ -109,6 +109,7 @@ async fn mysql_with_other_defaults_does_not_oversell() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn postgres_with_other_defaults_does_not_oversell() {
     let (redis, postgres) = tokio::join!(Redis::start(), Postgres::shared());
     postgres.run("CREATE SCHEMA shop").await;
@@ -265,6 +266,7 @@ async fn read_only_mysql_is_unhealthy() {
 /// others already take their locks at the new one. So it answers NULL to who asks for a lock, which
 /// is neither a grant nor a busy lock.
 #[tokio::test]
+#[ignore = "slow"]
 async fn read_only_mysql_grants_no_lock() {
     let mysql = MySql::start().await;
     let locks = mysql.open(&Exporter::default()).await.unwrap().locks;

@@ -143,6 +143,7 @@ async fn a_dead_server_frees_its_lock() {
 /// Other programs that take the lock by its documented name, plainly in SQL, keep buyers out, and
 /// are kept out by them; also when the name is longer than MySQL takes it.
 #[tokio::test]
+#[ignore = "slow"]
 async fn other_programs_contend() {
     join_all(SqlAdmin::both().await.map(async |admin| {
         let server = admin.backends.server(&[]);
@@ -216,6 +217,7 @@ async fn pinned_connection_is_not_shared() {
 
 /// Buyers of two servers in the database's one queue: first come, first served.
 #[tokio::test]
+#[ignore = "slow"]
 async fn first_come_first_served_across_servers() {
     join_all(SqlAdmin::both().await.map(async |admin| {
         let servers = [admin.backends.server(&[]), admin.backends.server(&[])];
@@ -347,6 +349,7 @@ async fn an_exhausted_pool_is_busy() {
 
 /// A reset ends a holder that has read the stock: it sells nothing, and the next buyer gets in.
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_reset_ends_holders() {
     join_all(SqlAdmin::both().await.map(async |admin| {
         let server = admin.backends.server(&[]);

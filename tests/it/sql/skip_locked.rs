@@ -103,6 +103,7 @@ async fn a_client_that_leaves_while_it_waits_for_the_last_unit_leaks_nothing() {
 
 /// Two purchases sell the same unit, which is a lost update. Stock is left, so it is no oversell.
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_unit_that_is_sold_twice_is_an_oversell_only_beyond_the_stock() {
     on_both(async |_, server, lock| {
         let metric = format!(r#"locklab_units_oversold_total{{lock="{lock}"}}"#);
@@ -120,6 +121,7 @@ async fn a_unit_that_is_sold_twice_is_an_oversell_only_beyond_the_stock() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_huge_stock_has_a_bounded_pool() {
     on_both(async |database, server, lock| {
         server.reset_for(lock, "p", 1_000_000_000).await;

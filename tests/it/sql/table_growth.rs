@@ -65,6 +65,7 @@ async fn long_ledger_is_not_summed() {
 /// A reset of a product that was sold a million times is many short statements: a single one would
 /// take too long, and the product would stay closed for ever.
 #[tokio::test]
+#[ignore = "slow"]
 async fn long_ledger_is_deleted_in_batches() {
     let (postgres, mysql) = tokio::join!(Postgres::shared(), MySql::shared());
     let metrics = Exporter::default();

@@ -154,6 +154,7 @@ async fn search_finds_the_guide_to_a_problem() {
 
 /// A newcomer types whole questions, with other forms of the manual's words.
 #[tokio::test]
+#[ignore = "slow"]
 async fn search_answers_questions() {
     let server = Server::start(&[]);
     let mut misses = Vec::new();

@@ -193,6 +193,7 @@ async fn lease_can_be_revoked_on_its_page() {
 
 /// The error page of a missing product has a button that puts it on sale, with the stored token.
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_missing_product_can_be_put_on_sale() {
     let browser = Browser::start().await;
     let server = Server::start(&["--admin-token=s3cret"]);

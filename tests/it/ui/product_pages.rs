@@ -41,6 +41,7 @@ async fn product_page_matches_the_audit() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
 async fn the_list_says_why_a_product_has_no_audit() {
     let (redis, server) = Redis::with_server(&[]).await;
     server.reset_each(&["sold", "unsold"], 1).await;

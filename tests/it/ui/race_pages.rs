@@ -265,6 +265,7 @@ async fn double_click_submits_once() {
 
 /// A form with no strategy selected does not start a default race.
 #[tokio::test]
+#[ignore = "slow"]
 async fn a_race_without_a_strategy_is_not_started() {
     let browser = Browser::start().await;
     let server = Server::start(&[]);

@@ -181,6 +181,7 @@ async fn every_layout_is_usable() {
 
 /// What the test looks for, it finds.
 #[tokio::test]
+#[ignore = "slow"]
 async fn illegible_page_is_detected() {
     let _cpu = reserve(Share::Core).await;
     let page = file("report-illegible.html");

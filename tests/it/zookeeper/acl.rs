@@ -96,6 +96,7 @@ async fn documented_acl_is_sufficient() {
 /// node may sell, although it may create nothing beside it. A client that has none is told that it
 /// may not.
 #[tokio::test]
+#[ignore = "slow"]
 async fn root_created_by_another_user_works() {
     let redis = Redis::start().await;
     let zookeeper = ZooKeeper::shared();

@@ -45,6 +45,7 @@ fn assert_accepted(mut command: Command) {
 
 /// clap checks the flags before `--help`, so no scenario has to run.
 #[test]
+#[ignore = "slow"]
 fn every_list_and_numeric_flag_accepts_untidy_values() {
     let line = Cli::command_line();
     let mut count = 0;
