@@ -21,6 +21,8 @@ const FEW: usize = 4;
 const MANY: usize = 100;
 /// The connections that Redis transactions can use, and the fewest that new purchases get of them.
 const TRANSACTION_POOL: (u32, u32) = (1_024, 1_008);
+/// How many connections open at once. On a busy machine, all of them would outlast the timeout.
+const CONNECTING_MAX: u32 = 64;
 
 #[derive(Debug, Clone, Copy, PartialEq)]
 enum Cause {
@@ -184,13 +186,22 @@ impl Cell {
         for product in 0..products {
             server.reset_for(lock, &format!("other{product}"), 1).await;
         }
-        for holder in 0..holders {
-            let order = format!("product=other{}&lock={lock}&ttl=60s&wait=60s", holder % products);
-            server.begin(&format!("/purchase?{order}&{}", hold_at("work")));
+        let mut purchases = Vec::new();
+        for count in 1..=holders {
+            let order = format!("product=other{}&lock={lock}&ttl=60s&wait=60s", count % products);
+            purchases.push(server.begin(&format!("/purchase?{order}&{}", hold_at("work"))));
+            if count % CONNECTING_MAX == 0 || count == holders {
+                until("they have the connections", async || {
+                    let paused = server.metric("locklab_faults_active{fault=\"pause\"}").await;
+                    paused >= f64::from(count.min(held))
+                })
+                .await;
+            }
         }
-        server.wait_for_in_flight(holders).await;
-        until("they have the connections", async || {
-            server.metric("locklab_faults_active{fault=\"pause\"}").await >= f64::from(held)
+        // Those that find the pool full give up after the timeout.
+        until("all have arrived", async || {
+            let unfinished = purchases.iter().filter(|it| !it.is_finished()).count();
+            server.in_flight().await == unfinished as f64
         })
         .await;
     }

@@ -96,7 +96,7 @@ async fn a_wait_behind_a_holder_is_lock_or_retry() {
     let mut holders = Vec::new();
     for Definition { name, .. } in &strategies {
         server.reset_for(name, name, 9).await;
-        let path = format!("/purchase?product={name}&lock={name}&ttl=20s");
+        let path = format!("/purchase?product={name}&lock={name}&ttl=60s");
         let alone = parts_of(&server.post(&path).await.assert_outcome("sold"));
         assert!(!alone.contains_key("lock") && !alone.contains_key("retry"), "{name}: {alone:?}");
         holders.push(server.hold(&path, "work").await);

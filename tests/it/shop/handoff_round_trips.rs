@@ -30,8 +30,9 @@ const PAGE: &str = include_str!("../../../docs/benchmarks.md");
 const CLIENTS: usize = 6;
 /// How many handoffs must have the expected count.
 const AGREEING: usize = 4;
-const RACES_MAX: usize = 20;
-/// A round begins when Locklab has sent nothing for this long.
+const RACES_MAX: u32 = 20;
+/// A round begins when Locklab has sent nothing for this long. Each further race waits that much
+/// longer, because a busy machine needs more time to send a round.
 const QUIET: Duration = Duration::from_millis(10);
 
 /// Bytes that wait for the next round, and their connection.
@@ -92,10 +93,10 @@ impl Gate {
     }
 
     /// Takes the requests of the next round.
-    async fn next_round(&self) -> Vec<Request> {
+    async fn next_round(&self, quiet: Duration) -> Vec<Request> {
         let mut seen = 0;
         loop {
-            time::sleep(QUIET).await;
+            time::sleep(quiet).await;
             let mut held = self.0.lock();
             let held = held.get_or_insert_default();
             if seen > 0 && seen == held.len() {
@@ -135,6 +136,7 @@ async fn race(
     server: &Server,
     gate: &Gate,
     strategy: &Definition,
+    quiet: Duration,
 ) -> Vec<usize> {
     let lock = strategy.name;
     server.reset_for(lock, lock, 100).await;
@@ -146,7 +148,7 @@ async fn race(
     let mut sold_in = Vec::new();
     let rounds = async {
         for round in 0.. {
-            let requests = gate.next_round().await;
+            let requests = gate.next_round(quiet).await;
             sold_in.resize(units_sold(backends, strategy).await - earlier, round);
             release(requests);
             if sold_in.len() == CLIENTS {
@@ -179,8 +181,8 @@ async fn assert_documented(
     server.wait_until_available(lock).await;
     let expected = documented(lock);
     let mut frequencies: BTreeMap<usize, usize> = BTreeMap::new();
-    for _ in 0..RACES_MAX {
-        for rounds in race(backends, server, gate, strategy).await {
+    for number in 1..=RACES_MAX {
+        for rounds in race(backends, server, gate, strategy, QUIET * number).await {
             *frequencies.entry(rounds).or_default() += 1;
         }
         let Some(expected) = expected else { break };
