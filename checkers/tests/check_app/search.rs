@@ -4,7 +4,8 @@ use serde_json::Value;
 
 use crate::support::{
     binary::list,
-    check_app_command::{check_app, report, verdict},
+    check_app_command::{check_app, report, run_with, verdict},
+    cpu_budget::Share,
     temp_project::TempProject,
 };
 
@@ -86,7 +87,8 @@ store.set("version", int(store.get("version") or 1) + 1)
         operations.publish.run = 'python publish.py'
         operations.count.run = 'redis-cli -e -u $REDIS_URL -r 100 INCR hits >/dev/null'";
     let project = TempProject::new(&[("locklab.toml", file), ("publish.py", program)]);
-    let (code, output) = project.check("--allow race --time 90s --budget 9000").await;
+    let command = project.shell("exec locklab check-app --allow race --time 90s --budget 9000");
+    let (code, output) = run_with(Share::All, command).await;
     assert!(code == 0 && output.contains("raise --time"), "{output}");
     assert!(output.contains("publish.py:3"), "{output}");
 }

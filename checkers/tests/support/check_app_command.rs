@@ -30,7 +30,12 @@ pub fn check_app(arguments: &str) -> Command {
 
 /// The exit code, and both outputs on one line.
 pub async fn run(command: Command) -> (i32, String) {
-    let _cpu = reserve(Share::HalfCore).await;
+    run_with(Share::HalfCore, command).await
+}
+
+/// [`run`], with this share of the CPU.
+pub async fn run_with(share: Share, command: Command) -> (i32, String) {
+    let _cpu = reserve(share).await;
     let output = binary::output(command).await;
     let all = text(&[output.stdout, output.stderr].concat());
     (output.status.code().unwrap(), all.split_whitespace().collect::<Vec<_>>().join(" "))
