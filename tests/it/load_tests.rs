@@ -213,14 +213,14 @@ async fn rejected_requests_are_excluded_from_latency() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn breakpoint_counts_only_purchases_that_got_the_lock() {
-    let _cpu = reserve(Share::Core).await;
+    // On a busy machine, the CPU would be a second cause.
+    let _cpu = reserve(Share::All).await;
     let server = Server::start(&[]);
     let ramp = ["MAX_RATE=40", "DURATION=4s", "VUS=90", "SLOW_MS=60000", "ARRIVALS=even"];
     let hot = [&ramp[..], &["PRODUCTS=1", "DELAY=500ms", "TTL=60s"]].concat();
     let run = k6(&server.url, "breakpoint-test.js", &hot).await;
     let run = run.assert_exit_code(0).assert_output("limited by too short a wait for the lock");
-    // On a busy machine, the CPU is a second cause.
-    assert_eq!(run.report["lock_bound"], run.report["locklab_bound"] == false, "{}", run.text);
+    assert_eq!(run.report["lock_bound"], true, "{}", run.text);
     assert_eq!(run.report["broke"], false, "{}", run.text);
     let rate = |member: &str| run.report[member].as_f64().unwrap();
     let sold = run.report["outcomes"]["sold"].as_f64().unwrap();

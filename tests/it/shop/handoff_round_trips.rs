@@ -21,6 +21,7 @@ use tokio::{
 
 use crate::support::{
     backends::Backends,
+    cpu_budget::{Share, reserve},
     locklab_server::{Server, count},
     proxy::{PROXY_RUNTIME, listen},
 };
@@ -184,9 +185,7 @@ async fn assert_documented(
             *frequencies.entry(rounds).or_default() += 1;
         }
         let Some(expected) = expected else { break };
-        // Two rounds can outlast the 50 ms for which a queue's consumer keeps the next ticket.
-        let accepted = expected..=expected + usize::from(lock == "queue");
-        let agreeing: usize = frequencies.range(accepted).map(|(_, frequency)| frequency).sum();
+        let agreeing = frequencies.get(&expected).copied().unwrap_or_default();
         let shorter: usize = frequencies.range(..expected).map(|(_, frequency)| frequency).sum();
         if agreeing >= AGREEING && agreeing > shorter {
             return;
@@ -201,6 +200,8 @@ async fn assert_documented(
 #[tokio::test]
 #[ignore = "slow"]
 async fn every_strategy_takes_its_documented_round_trips_on_a_hot_key() {
+    // A queue's consumer keeps the next ticket for only 50 ms, which two rounds must not outlast.
+    let _cpu = reserve(Share::All).await;
     let backends = &Backends::start().await;
     join_all([Store::Redis, Store::Postgres, Store::MySql].map(async |store| {
         let gate = Gate::default();
