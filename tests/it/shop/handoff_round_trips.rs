@@ -34,6 +34,8 @@ const AGREEING: usize = 4;
 const RACES_MAX: usize = 20;
 /// A round begins when Locklab has sent nothing for this long.
 const QUIET: Duration = Duration::from_millis(10);
+/// A queue's consumer keeps the next ticket for only 50 ms, which two rounds must not outlast.
+const QUEUE_QUIET: Duration = Duration::from_millis(2);
 
 /// Bytes that wait for the next round, and their connection.
 type Request = (mpsc::UnboundedSender<Vec<u8>>, Vec<u8>);
@@ -93,10 +95,10 @@ impl Gate {
     }
 
     /// Takes the requests of the next round.
-    async fn next_round(&self) -> Vec<Request> {
+    async fn next_round(&self, quiet: Duration) -> Vec<Request> {
         let mut seen = 0;
         loop {
-            time::sleep(QUIET).await;
+            time::sleep(quiet).await;
             let mut held = self.0.lock();
             let held = held.get_or_insert_default();
             if seen > 0 && seen == held.len() {
@@ -144,10 +146,11 @@ async fn race(
     // The first sale from one row per unit fills the pool, which is no handoff.
     let earlier = usize::from(strategy.locks_units());
     assert_eq!(count(&server.race(earlier, &query).await, "sold"), earlier, "{lock}");
+    let quiet = if lock == "queue" { QUEUE_QUIET } else { QUIET };
     let mut sold_in = Vec::new();
     let rounds = async {
         for round in 0.. {
-            let requests = gate.next_round().await;
+            let requests = gate.next_round(quiet).await;
             sold_in.resize(units_sold(backends, strategy).await - earlier, round);
             release(requests);
             if sold_in.len() == CLIENTS {
@@ -200,7 +203,6 @@ async fn assert_documented(
 #[tokio::test]
 #[ignore = "slow"]
 async fn every_strategy_takes_its_documented_round_trips_on_a_hot_key() {
-    // A queue's consumer keeps the next ticket for only 50 ms, which two rounds must not outlast.
     let _cpu = reserve(Share::All).await;
     let backends = &Backends::start().await;
     join_all([Store::Redis, Store::Postgres, Store::MySql].map(async |store| {
