@@ -212,7 +212,7 @@ async fn rejected_requests_are_excluded_from_latency() {
 /// A lock that is held for 500 ms serves at most two purchases a second, however many are `busy`.
 #[tokio::test]
 #[ignore = "slow"]
-async fn breakpoint_counts_only_purchases_that_got_the_lock() {
+async fn exhaustive_breakpoint_counts_only_purchases_that_got_the_lock() {
     // On a busy machine, the CPU would be a second cause.
     let _cpu = reserve(Share::All).await;
     let server = Server::start(&[]);
