@@ -71,6 +71,7 @@ async fn purchases_change_no_foreign_key() {
         server.post(&format!("/purchase?lock={lock}&product=theirs")).await.with_status(404);
         server.post_with_key(&format!("/purchase?lock={lock}"), lock).await.assert_outcome("sold");
     }
+    until("the queue's consumer has left", async || !redis.is_locked("default").await).await;
     // Expiries are extended in batches, so this one shows that the others have had their turn.
     let () = redis.send(&["EXPIRE", "ledger:default", "600"]).await;
     server.post("/purchase").await.assert_outcome("sold");
