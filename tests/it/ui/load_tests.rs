@@ -6,11 +6,13 @@ use crate::support::{browser::Browser, k6::k6, locklab_server::Server};
 #[tokio::test]
 #[ignore = "slow"]
 async fn each_run_and_phase_has_one_marker_with_its_name() {
+    // It comes first, so that k6 runs on the core that it reserves.
+    let browser = Browser::start().await;
     let server = Server::start(&["--servers=3"]);
     k6(&server.url, "oversell-test.js", &[]).await;
-    let unlocked = k6(&server.url, "oversell-test.js", &["LOCK=none"]).await;
+    // The delay outlasts a stall, so that all buyers overlap.
+    let unlocked = k6(&server.url, "oversell-test.js", &["LOCK=none", "DELAY=4s"]).await;
     k6(&server.url, "demo.js", &[]).await;
-    let browser = Browser::start().await;
     browser.open(&format!("{}/live", server.url)).await;
     browser.wait_for_text("fencing with", true).await;
     let mut runs = browser.texts(".happened li").await;
