@@ -111,7 +111,7 @@ async fn spawn(
          autopurge.purgeInterval=1\n\
          autopurge.snapRetainCount=3\n\
          admin.enableServer=false\n\
-         4lw.commands.whitelist=conf,srvr,wchs\n\
+         4lw.commands.whitelist=conf,mntr,srvr,wchs\n\
          {peers}",
         escaped(&data.display().to_string()),
         address.ip()
@@ -173,6 +173,16 @@ async fn is_own_server(server: &Embedded) -> bool {
 /// Whether a server is the leader of its ensemble.
 pub async fn leads(server: &Embedded) -> bool {
     four_letter_command(server, "srvr").await.is_ok_and(|reply| reply.contains("Mode: leader"))
+}
+
+/// Whether one of these servers leads, and all the others are in sync with it.
+pub async fn are_in_sync(servers: &[&Embedded]) -> bool {
+    let replies = servers.iter().map(|server| four_letter_command(server, "mntr"));
+    let Ok(replies) = try_join_all(replies).await else { return false };
+    // A server that has just resumed may still report its old state.
+    let followers = replies.iter().filter(|it| it.contains("zk_server_state\tfollower\n")).count();
+    let synced = format!("zk_synced_followers\t{followers}\n");
+    followers + 1 == servers.len() && replies.iter().any(|it| it.contains(&synced))
 }
 
 /// Sends a four-letter command to a server, and gives the answer.

@@ -1,5 +1,6 @@
 //! The ZooKeeper lock and its client.
 
 mod acl;
+mod ensemble;
 mod lock;
 mod tls;

@@ -124,6 +124,15 @@ impl Ensemble {
         .await
     }
 
+    /// Waits until the last victim has rejoined. If the leader is paused while a ZooKeeper server
+    /// is joining it, two servers are out rather than one, and the election takes about a minute.
+    #[cfg(feature = "zookeeper")]
+    async fn until_in_sync(&self) -> Result<(), ScenarioError> {
+        let living: Vec<_> = self.servers.iter().filter_map(|it| it.server().ok()).collect();
+        let are_in_sync = async || locklab_embedded::zookeeper::are_in_sync(&living).await;
+        until("the servers are in sync", are_in_sync).await
+    }
+
     /// The indices of the targeted servers, among those still alive.
     async fn find(&self, target: Target, how: FailureMode) -> Result<Vec<usize>, ScenarioError> {
         let is_living = |at: &usize| self.servers[*at].server().is_ok();
@@ -162,6 +171,10 @@ impl Ensemble {
         let what = format!("{} is {}", target.label(how), state(how));
         let id = |prefix: &str| node_loss::id(&format!("{prefix}.{}", target.id()), how);
         let _progress = Progress::spinner(format!("Selling with `{}` while {what}", lock.name()));
+        #[cfg(feature = "zookeeper")]
+        if lock == StrategyId::Zookeeper {
+            self.until_in_sync().await?;
+        }
         self.until_available().await?;
         let shop = Arc::clone(self.lab.shop());
         // Servers that have just recovered may still have to elect a leader.
